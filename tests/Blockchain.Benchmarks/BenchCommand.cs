@@ -294,10 +294,9 @@ internal static class BenchCommand
         }
 
         Tell($"measuring the {(Checkout.Own.IsNative ? "native" : "precompiled")} program");
-        DirectoryInfo scratch = CreateScratch(options.Data);
+        options = options with { Data = CreateScratch(options.Data).FullName };
         try
         {
-            options = options with { Data = scratch.FullName };
             return callers is not null ? await CallerRun.RunAsync(options, callers, other, asJson, cancel)
                 : tabs > 0 ? await TabRun.RunAsync(options, tabs, asJson, cancel)
                 : distance is { } far ? await DistanceRun.RunAsync(far, options.Data, other, asJson, cancel)
@@ -324,7 +323,7 @@ internal static class BenchCommand
         }
         finally
         {
-            scratch.Delete(recursive: true);
+            Directory.Delete(options.Data, recursive: true);
         }
     }
 

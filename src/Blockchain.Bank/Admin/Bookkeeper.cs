@@ -122,9 +122,8 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
     }
 
     private static string[]? FindUnguarded(LedgerState ledger, int closed) => ledger.Accounts
-        .Where(ward => ward is { IsClosed: false, Mandate.Guardians: var guardians }
-            && guardians.Members.Contains(closed)
-            && guardians.Members.Count(id => id != closed && !ledger.Find(id)!.IsClosed) < guardians.Threshold)
+        .Where(ward => !ward.IsClosed && ward.Mandate.Guardians.Members.Contains(closed)
+            && !ledger.IsRecoverableWithout(ward, closed))
         .Select(ward => ward.Name).ToArray() is [_, ..] names ? names : null;
 
     private static BookingDto Unchanged(Account account) => new(

@@ -1,4 +1,3 @@
-using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 

@@ -13,6 +13,7 @@ internal sealed class DepositOverlap
     private const int MaxDaysUntilBooked = 24;
 
     private readonly (Transfer Deposit, DateOnly? Date)[] _earlier;
+    private readonly (Transfer Deposit, DateOnly? Date)[] _reversed;
     private readonly string? _prefix;
 
     /// <param name="prefix">The list's key prefix; null if it has its own keys.</param>
@@ -24,19 +25,18 @@ internal sealed class DepositOverlap
             .. ledger.Outflows.Select(each => each.RefundOf).OfType<TransferId>()
                 .Where(id => ledger.FindReversible(id)?.Remaining == Money.Zero),
         ];
-        ILookup<bool, (Transfer, DateOnly?)> byIsOwn = ledger.KeyedDeposits.Concat(ledger.UnkeyedDeposits)
-            .Where(deposit => !reversed.Contains(deposit.Id))
-            .ToLookup(
-                deposit => _prefix is not null && deposit.PaymentKey.StartsWith(_prefix, StringComparison.Ordinal),
-                deposit => (deposit, ledger.FindValueDate(deposit.Id)));
-        (_earlier, Own) = ([.. byIsOwn[false]], [.. byIsOwn[true]]);
+        ILookup<bool, (Transfer Deposit, DateOnly?)> byIsReversed = ledger.KeyedDeposits.Concat(ledger.UnkeyedDeposits)
+            .ToLookup(deposit => reversed.Contains(deposit.Id), deposit => (deposit, ledger.FindValueDate(deposit.Id)));
+        ILookup<bool, (Transfer, DateOnly?)> byIsOwn = byIsReversed[false].ToLookup(
+            each => _prefix is not null && each.Deposit.PaymentKey.StartsWith(_prefix, StringComparison.Ordinal));
+        (_earlier, Own, _reversed) = ([.. byIsOwn[false]], [.. byIsOwn[true]], [.. byIsReversed[true]]);
     }
 
     /// <summary>The deposits under the list's own prefix that are not reversed.</summary>
     public (Transfer Deposit, DateOnly? Date)[] Own { get; }
 
     /// <summary>The same under any other key, or none.</summary>
-    public IEnumerable<(Transfer Deposit, DateOnly? Date)> Others => _earlier;
+    public (Transfer Deposit, DateOnly? Date)[] Others => _earlier;
 
     /// <summary>Says what the first of some shared rows resembles, and lists the others.</summary>
     public static string Describe(IReadOnlyList<SharedRow> shared, bool showsKey = true)
@@ -78,6 +78,16 @@ internal sealed class DepositOverlap
 
         static (int, Money, DateOnly) KeyOf(DatedRow row) => (row.Account, row.Amount, row.Date);
     }
+
+    /// <summary>Matches each reversed deposit with at most one row of the same account, amount and value date.
+    /// </summary>
+    /// <param name="own">The keys of the list's rows.</param>
+    public IEnumerable<DatedRow> FindReversed(IEnumerable<DatedRow> rows, HashSet<string> own) =>
+        from equal in rows.GroupBy(row => (row.Account, row.Amount, Date: (DateOnly?)row.Date))
+        join each in _reversed.Where(each => !own.Contains(each.Deposit.PaymentKey))
+            on equal.Key equals (each.Deposit.To, each.Deposit.Amount, each.Date) into deposits
+        from row in equal.Take(deposits.Count())
+        select row;
 
     /// <summary>A doubt for each ready row that has an earlier deposit's account and amount, but no date.</summary>
     public IEnumerable<ListDoubt> FindIncomparable(List<DepositRowDto> rows, HashSet<string> repeated)

@@ -123,13 +123,21 @@ internal sealed class DepositPlanner
         List<(DepositRowDto Row, Transfer Deposit)> moved = MovedDeposits.Find(
             _rows.Where(row => row.Status == RowStates.Ready && !matched.Contains(row.Line)),
             Array.FindAll(overlap.Own, each => !explained.Contains(each.Deposit.PaymentKey)),
-            overlap.Others.Where(each => family is not null && !explained.Contains(each.Deposit.PaymentKey)
+            Array.FindAll(overlap.Others, each => family is not null && !explained.Contains(each.Deposit.PaymentKey)
                 && each.Deposit.PaymentKey.StartsWith(family, StringComparison.Ordinal)));
         OverlapDoubts words = new(_isStrict, _isFromPage);
         _remarks.AddRange(_allowSimilar ? [] : words.DescribeOld(shared.FindAll(each => each.IsOld)));
         var byIsWarning = shared.Where(each => !each.IsOld).ToLookup(each => each.IsLikely && !_isStrict);
         _checker.Warnings.AddRange(words.Describe(byIsWarning[true]).Select(each => each.Message));
-        return [.. words.Describe(byIsWarning[false]), .. words.DescribeMoved(moved, ledger)];
+
+        // A command books such a row: that is how a script repeats a deposit after reversing it.
+        IEnumerable<DatedRow> reversed =
+            family is null ? [] : overlap.FindReversed(_dated.Where(row => !matched.Contains(row.Line)), explained);
+        return
+        [
+            .. words.Describe(byIsWarning[false]), .. words.DescribeMoved(moved, ledger),
+            .. reversed.Select(OverlapDoubts.DescribeReversed),
+        ];
     }
 
     /// <summary>Under --strict, holds the rows that doubts are about. It records the other doubts.</summary>

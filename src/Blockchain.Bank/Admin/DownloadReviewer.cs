@@ -76,14 +76,14 @@ internal static class DownloadReviewer
             bool canAccept = doubted.Contains(record.Line);
             return !invalid.Contains(record.Line) && deposits.TryGetValue(record.Line, out DepositRowDto? deposit)
                 ? new(
-                    record.Line, record.Payer!, deposit.Status, deposit, Cells: null,
+                    record.Line, record.Id, record.Payer!, deposit.Status, deposit, Cells: null,
                     canAccept && deposit.Status != RowStates.DepositedBefore)
                 : Unbooked(record, DownloadStates.Invalid) with { CanAccept = canAccept };
         }
 
         DownloadRow Unbooked(CsvRecord record, string status) => new(
-            record.Line, record.Payer ?? ListHeader.OneLine(record[source.Header.Party]), status, Deposit: null,
-            CellsOf(source.Header, record), CanAccept: false);
+            record.Line, record.Id, record.Payer ?? ListHeader.OneLine(record[source.Header.Party]), status,
+            Deposit: null, CellsOf(source.Header, record), CanAccept: false);
     }
 
     private static LeftOutRow[] DescribeLeftOut(ListSource source, string? outgoing)

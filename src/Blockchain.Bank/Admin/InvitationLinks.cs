@@ -23,11 +23,13 @@ internal sealed class InvitationLinks(BankService service, Invitation general, P
             return new InvitationDto((link ?? line)?.AbsoluteUri, IsForBrowser: link is not null);
         }
 
-        (string name, bool isClaimable, Hash? reinvitedAfter) = await _orders.RunAsync(
+        (string name, bool isClaimable, Hash? reinvitedAfter, bool wasUsed) = await _orders.RunAsync(
             bank =>
             {
                 Account owner = AccountLookup.Require(bank.Ledger, account);
-                return Tuple.Create(owner.Name, owner is { IsManaged: true, IsClosed: false }, owner.ReinvitedAfter);
+                return Tuple.Create(
+                    owner.Name, owner is { IsManaged: true, IsClosed: false }, owner.ReinvitedAfter,
+                    owner.HasBeenMember);
             },
             cancellationToken);
         if (!isClaimable)
@@ -37,6 +39,7 @@ internal sealed class InvitationLinks(BankService service, Invitation general, P
 
         InvitationSource invite = await personal.ForLedgerAsync(service.LedgerId, cancellationToken);
         PersonalInvitation invitation = invite(name, reinvitedAfter);
-        return new InvitationDto(personal.LinkOf(invitation) ?? invitation.Reveal(), personal.Links is not null);
+        return new InvitationDto(
+            personal.LinkOf(invitation) ?? invitation.Reveal(), personal.Links is not null, name, wasUsed);
     }
 }

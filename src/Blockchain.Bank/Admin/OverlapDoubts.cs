@@ -16,6 +16,13 @@ internal sealed class OverlapDoubts(bool isStrict, bool isFromPage)
         : " If they are the same, add --strict, which holds such rows and deposits the rest. If they are further "
             + "deposits, add --allow-similar.";
 
+    public static ListDoubt DescribeReversed(DatedRow row)
+    {
+        string text = $"{row.Name} has given back a deposit of {row.Amount} with this date. If it was this payment, "
+            + "leave the row held, or choose Change if it is another member's.";
+        return new ListDoubt(row.Line, text) { Rows = [row.Line] };
+    }
+
     // A match by booking day is weaker than one by value date, so it gets its own message.
     public IEnumerable<ListDoubt> Describe(IEnumerable<SharedRow> rows) =>
         from alike in rows.GroupBy(each => (each.IsDated, isFromPage ? each.Row.Line : 0))
@@ -39,7 +46,8 @@ internal sealed class OverlapDoubts(bool isStrict, bool isFromPage)
 
     private string ExplainMove(Transfer deposit, string owner, int[] lines) => isFromPage
         ? $"{owner} has received {deposit.Amount} with this date from a download, and no row here accounts for that. "
-            + $"If it was this payment, have {owner} or their guardians give it back, and then check this file again."
+            + $"If it was this payment and {owner} is right, leave the row held. If {owner} is wrong, have them or "
+            + "their guardians give it back, and then check this file again."
         : $"this row may be the {deposit.Amount} that {owner} has received as '{deposit.PaymentKey}', which is no "
             + "longer in the list. If that account was wrong, have its deposit reversed before you book this row"
             + $"{RowFilter.Note(". The same applies to lines", lines.Skip(1))}.{Advice}";

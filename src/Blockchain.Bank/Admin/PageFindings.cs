@@ -19,10 +19,13 @@ internal static class PageFindings
         IEnumerable<(int Line, string Text)> errors, IEnumerable<(int Line, string Text)> warnings,
         IEnumerable<(int Line, string Text)> notes, IEnumerable<string> general, UnusedColumns columns, bool locksOut)
     {
-        IEnumerable<(int, string)> whole =
-            general.Concat(columns.Remarks.Select(remark => remark.Text)).Select(text => (0, text));
+        ILookup<bool, string> byIsDoubtful = columns.Remarks.ToLookup(each => each.IsDoubtful, each => each.Text);
+        IEnumerable<(int, string)> unused = byIsDoubtful[true]
+            .Select(text => (0, $"{text}. Under Columns, keep only some of its rows, or ignore it."));
+        IEnumerable<(int, string)> whole = general.Concat(byIsDoubtful[false]).Select(text => (0, text));
         return new ListFindings(
-            [], Sort(locksOut ? errors.Append((0, LocksOut)) : errors), Sort(warnings), Sort(notes.Concat(whole)));
+            [], Sort(locksOut ? errors.Append((0, LocksOut)) : errors), Sort(warnings.Concat(unused)),
+            Sort(notes.Concat(whole)));
     }
 
     private static LineText[] Sort(IEnumerable<(int Line, string Text)> messages) =>

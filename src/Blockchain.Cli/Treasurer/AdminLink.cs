@@ -7,18 +7,25 @@ using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Cli.Treasurer;
 
-/// <param name="Stopping">Only stopping the server cancels a call, so that a closed tab leaves no work in doubt.</param>
+/// <param name="Stopping">Only stopping the server cancels a call, so a closed tab leaves no work in doubt.</param>
 internal sealed record BankCall(IBankCommands Admin, ITreasurerApi Page, CancellationToken Stopping);
 
 /// <summary>Calls the bank for the treasurer's page, with the credential that it has now, and puts its errors into
 /// words that need no terminal.</summary>
-internal sealed class AdminLink(LedgerFolder folder, TreasurerLog log, CancellationToken stopping)
+/// <param name="isAdmitted">Whether the current request's key is still valid. Its body may have taken hours to arrive.
+/// </param>
+internal sealed class AdminLink(
+    LedgerFolder folder, Func<bool> isAdmitted, TreasurerLog log, CancellationToken stopping)
 {
     private static readonly TimeSpan ListTimeout = TimeSpan.FromMinutes(5);
 
     private readonly SemaphoreSlim _turn = new(1);
 
     public static ApiException Refuse(string message) => OrderRunner.Conflict("refused", message);
+
+    public static ApiException NotSignedIn() => new(
+        StatusCodes.Status401Unauthorized, ProblemTypes.Prefix + "no-token", "Not signed in",
+        "this browser is not signed in. Ask your operator for a new link.");
 
     /// <summary>Runs one request at a time, so that what it has checked still holds when it books.</summary>
     /// <param name="aborted">Ends the wait for its turn.</param>
@@ -29,7 +36,10 @@ internal sealed class AdminLink(LedgerFolder folder, TreasurerLog log, Cancellat
         await _turn.WaitAsync(aborted);
         try
         {
-            return await CallAsync(work, ListTimeout);
+            if (isAdmitted())
+            {
+                return await CallAsync(work, ListTimeout);
+            }
         }
         catch (Exception error) when (IsExpected(error))
         {
@@ -39,6 +49,8 @@ internal sealed class AdminLink(LedgerFolder folder, TreasurerLog log, Cancellat
         {
             _turn.Release();
         }
+
+        throw NotSignedIn();
     }
 
     /// <returns>Null if the bank does not answer.</returns>
@@ -82,9 +94,15 @@ internal sealed class AdminLink(LedgerFolder folder, TreasurerLog log, Cancellat
         },
         "It may be stopped, or be a standby.", timeout);
 
-    // A list that stops midway is a CliException, and so counts as unanswered whatever its cause.
     private ApiException Translate(Exception error, string? refusal)
     {
+        if (error is CliException { InnerException: ApiException { Status: >= 400 and < 500 and not 403 } midway })
+        {
+            log.Failed(error.Message);
+            return Refuse($"{Reword(midway, refusal) ?? midway.Message} Some rows may be deposited already. Checking "
+                + "the same file again shows which.");
+        }
+
         if (error is not ApiException { Status: >= 400 and < 500 } refused)
         {
             log.Failed(error.Message);

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Files;
+using Blockchain.Host.Http;
 
 namespace Blockchain.Cli.Treasurer;
 
@@ -11,8 +12,10 @@ internal sealed class DownloadMemory(string path, StoredDownloads stored)
     private const int Format = 1;
     private const int MaxLayouts = 20;
 
-    /// <summary>The account of each payer.</summary>
-    public Dictionary<string, string> Payers => stored.Payers;
+    // They go to the bank with each download, within its limit for a request.
+    private const int MaxChoiceCharacters = 1_000_000;
+
+    public RowChoices Choices => stored.Choices;
 
     /// <exception cref="IntegrityException">The file is damaged.</exception>
     public static DownloadMemory Load(string folder)
@@ -22,7 +25,7 @@ internal sealed class DownloadMemory(string path, StoredDownloads stored)
         {
             return new DownloadMemory(path, File.Exists(path)
                 ? VersionedJson.Parse(File.ReadAllText(path), PageJson.Default.StoredDownloads, Format, path)
-                : new StoredDownloads(Format, [], []));
+                : new StoredDownloads(Format, [], new RowChoices([], [])));
         }
         catch (IntegrityException damage)
         {
@@ -44,18 +47,24 @@ internal sealed class DownloadMemory(string path, StoredDownloads stored)
         Save(stored with { Layouts = [new(sheet.Headings, sheet.Choices), .. others.Take(MaxLayouts - 1)] });
     }
 
-    /// <summary>Rows without a payer have nothing in common, so a choice for them is not kept.</summary>
-    public void Remember(Dictionary<string, string> payers)
+    /// <summary>Rows without a payer have nothing in common, so each needs a choice of its own.</summary>
+    /// <exception cref="ApiException">There are too many.</exception>
+    public void Remember(RowChoices chosen)
     {
-        if (payers.Count > 0)
+        RowChoices all = new(Merge(chosen.Payers, Choices.Payers), Merge(chosen.Rows, Choices.Rows));
+        if (all.Payers.Concat(all.Rows).Sum(each => each.Key.Length + each.Value.Length) > MaxChoiceCharacters)
         {
-            Save(stored with
-            {
-                Payers = payers.Concat(stored.Payers).Where(each => each is { Key: not "", Value: not null })
-                    .DistinctBy(each => each.Key).ToDictionary(),
-            });
+            throw AdminLink.Refuse(
+                "the page cannot remember so many payers. Check the Payer column, or ask your operator.");
         }
+
+        Save(stored with { Choices = all });
     }
+
+    private static Dictionary<string, string> Merge(
+        Dictionary<string, string> newer, Dictionary<string, string> older) =>
+        newer.Concat(older).Where(each => each is { Key: not "", Value: not null }).DistinctBy(each => each.Key)
+            .ToDictionary();
 
     private void Save(StoredDownloads next)
     {
@@ -66,6 +75,6 @@ internal sealed class DownloadMemory(string path, StoredDownloads stored)
 }
 
 /// <param name="Layouts">The latest first.</param>
-internal sealed record StoredDownloads(int Version, StoredLayout[] Layouts, Dictionary<string, string> Payers);
+internal sealed record StoredDownloads(int Version, StoredLayout[] Layouts, RowChoices Choices);
 
 internal sealed record StoredLayout(string Headings, ColumnChoices Choices);

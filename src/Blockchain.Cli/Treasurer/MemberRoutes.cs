@@ -29,7 +29,7 @@ internal sealed class MemberRoutes(AdminLink link, TreasurerLog log)
                 return new ImportAnswer(columns, review, digest, IsBooked: false);
             }
 
-            log.Did($"is importing {string.Join(", ", ready.Select(row => row.Name))}");
+            log.Did($"is importing {string.Join(", ", ready.Select(row => $"{row.Name} with {row.Balance}"))}");
             ImportDto result = await bank.Page.ImportAsync(body, bank.Stopping);
             return new ImportAnswer(columns, review! with { Rows = result.Rows }, Digest: null, IsBooked: true);
         },
@@ -51,7 +51,7 @@ internal sealed class MemberRoutes(AdminLink link, TreasurerLog log)
 
                 ReinvitationDto result = await bank.Admin.ReinviteAsync(request.Account, bank.Stopping);
                 log.Did($"replaced the link of {result.Name}");
-                return await ReadLinkAsync(bank, request.Account) with { WasUsed = result.Warnings is not [] };
+                return await ReadLinkAsync(bank, request.Account);
             },
             cancellationToken,
             "this account's link cannot be replaced now. It may have been claimed, or its guardians may be recovering "
@@ -115,8 +115,8 @@ internal sealed class MemberRoutes(AdminLink link, TreasurerLog log)
                 account is null ? "this bank cannot be reached from other devices. Ask your operator." : NoLink);
         }
 
-        log.Did($"read the link of {account ?? "the group"}");
+        log.Did($"read the link of {found.Name ?? "the group"}");
         string fingerprint = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
-        return new LinkAnswer(text, found.IsForBrowser, QrCode.Svg(new Uri(text)), fingerprint, WasUsed: false);
+        return new LinkAnswer(text, found.IsForBrowser, QrCode.Svg(new Uri(text)), fingerprint, found.WasUsed);
     }
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using Blockchain.Bank.Admin;
 using Blockchain.Commands;
@@ -29,7 +30,7 @@ internal sealed class MoneyRoutes(AdminLink link, DownloadMemory memory, Treasur
                 return new OrderAnswer(plan, doubts, IsDone: plan.Block is not null);
             }
 
-            log.Did($"is depositing for {plan.Name}, with the key {body.Key}");
+            log.Did($"is depositing {AmountOf(body.Amount)} for {plan.Name}, with the key {body.Key}");
             return new OrderAnswer(await bank.Admin.DepositAsync(body, bank.Stopping), [], IsDone: true);
         },
         cancellationToken);
@@ -37,11 +38,18 @@ internal sealed class MoneyRoutes(AdminLink link, DownloadMemory memory, Treasur
     public Task<DownloadAnswer> DownloadAsync(DownloadRequest request, CancellationToken cancellationToken) =>
         link.RunAsync(bank => DownloadAsync(bank, request), cancellationToken);
 
+    /// <param name="text">The bank has found it valid.</param>
+    private static Money AmountOf(string text)
+    {
+        FieldText.ParseAmount(text, out Money amount);
+        return amount;
+    }
+
     /// <summary>A deposit is compared with earlier ones only as the row of a list.</summary>
     /// <param name="deposit">The bank has found its fields valid.</param>
     private static async Task<string[]> FindTwinAsync(BankCall bank, string account, DepositBody deposit)
     {
-        FieldText.ParseAmount(deposit.Amount, out Money amount);
+        Money amount = AmountOf(deposit.Amount);
         byte[] list = Encoding.UTF8.GetBytes($"to,amount,date\npayer,{amount},{Bookkeeper.ReadDate(deposit.Date):O}\n");
         DownloadBody body = new(
             list, ListOptions.None, new RowChoices(new() { ["payer"] = account }, []), Accepted: [], Outgoing: null,
@@ -63,10 +71,14 @@ internal sealed class MoneyRoutes(AdminLink link, DownloadMemory memory, Treasur
         UploadedSheet sheet = UploadedSheet.Read(request.File, text => request.Columns is { } chosen
             ? new UploadedSheet(text, ListLayout.Deposits, chosen)
             : memory.Recognize(text));
-        memory.Remember(request.Choices.Payers);
+        if (request.Choices.Payers.Values.Union(request.Choices.Rows.Values).ToArray() is [_, ..] accounts)
+        {
+            memory.Remember(request.Choices);
+            log.Did($"assigned payers or rows to {TreasurerLog.Shorten(string.Join(", ", accounts))}");
+        }
+
         DownloadBody body = new(
-            request.File, sheet.Options, request.Choices with { Payers = memory.Payers }, request.Accepted,
-            sheet.Choices.Outgoing, request.ExpectTotal);
+            request.File, sheet.Options, memory.Choices, request.Accepted, sheet.Choices.Outgoing, request.ExpectTotal);
         (SheetAnswer columns, DownloadReview? review) =
             await sheet.ReviewAsync(() => bank.Page.ReviewDownloadAsync(body, bank.Stopping));
         if (request.Columns is not null && review is { Findings.Conflicts: [] })
@@ -83,7 +95,9 @@ internal sealed class MoneyRoutes(AdminLink link, DownloadMemory memory, Treasur
     private async Task<DownloadReview> BookAsync(BankCall bank, DownloadReview review)
     {
         DepositRowDto[] ready = ReadyIn(review);
-        log.Did($"is depositing {RowFilter.Count(ready.Length)} of a download, from the key {ready[0].Key} on");
+        decimal total = ready.Sum(row => decimal.Parse(row.Amount, CultureInfo.InvariantCulture));
+        log.Did(FormattableString.Invariant(
+            $"is depositing {total} in {RowFilter.Count(ready.Length)} of a download, from the key {ready[0].Key} on"));
 
         // The digest has confirmed the warnings. Confirming to the bank would also accept locking out older clients.
         DepositSender sender = new(bank.Admin, new WriteAttempt(), isConfirmed: false)

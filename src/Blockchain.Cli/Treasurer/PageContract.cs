@@ -37,7 +37,7 @@ internal sealed record ColumnChoices(
 }
 
 /// <param name="Columns">Null to use those that are remembered for such a file.</param>
-/// <param name="Choices">Its payers are remembered, so the page sends each only once.</param>
+/// <param name="Choices">They are remembered, so the page sends each only once.</param>
 /// <param name="Reviewed">The digest that the treasurer has confirmed; null for a dry run.</param>
 internal sealed record DownloadRequest(
     byte[] File, ColumnChoices? Columns, RowChoices Choices, int[] Accepted, string? ExpectTotal, string? Reviewed);

@@ -29,11 +29,14 @@ internal sealed class TreasurerAccess(string folder, TimeProvider time)
     /// <param name="site">Null if the page is not offered to other machines.</param>
     public void Publish(Uri? site) => DurableFile.Replace(SitePath, Encoding.UTF8.GetBytes($"{site}"));
 
+    /// <returns>Null if the page was last started without a public address.</returns>
+    public string? FindSite() => Read(SitePath) is [_, ..] site ? site : null;
+
     /// <returns>The link, with its secret.</returns>
     /// <exception cref="CliException">The page has no public address.</exception>
     public string Invite()
     {
-        if (Read(SitePath) is not [_, ..] site)
+        if (FindSite() is not { } site)
         {
             throw new CliException(
                 ExitCode.Failed,

@@ -3,15 +3,33 @@ using Microsoft.Extensions.Logging;
 namespace Blockchain.Cli.Treasurer;
 
 /// <summary>The bank's log does not say whether the operator or the treasurer has acted, so this one does. It never
-/// gets a link, a key or a payer.</summary>
-internal sealed partial class TreasurerLog(ILogger logger)
+/// gets a link, a key or a payer. What a caller controls is bounded, so that it cannot push older entries out.
+/// </summary>
+internal sealed partial class TreasurerLog(ILogger logger, TimeProvider time)
 {
+    private const int MaxText = 500;
+
+    private long _deniedMinute;
+
     [LoggerMessage(Level = LogLevel.Information, Message = "The treasurer {Action}")]
     public partial void Did(string action);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "A request had no valid key")]
-    public partial void Denied();
+    public static string Shorten(string text) => text.Length <= MaxText ? text : $"{text[..MaxText]}...";
+
+    public void Denied()
+    {
+        long minute = time.GetUtcNow().ToUnixTimeSeconds() / 60;
+        if (Interlocked.Exchange(ref _deniedMinute, minute) != minute)
+        {
+            WriteDenied();
+        }
+    }
+
+    public void Failed(string cause) => WriteFailed(Shorten(cause));
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "One or more requests in this minute had no valid key")]
+    private partial void WriteDenied();
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A request of the treasurer failed: {Cause}")]
-    public partial void Failed(string cause);
+    private partial void WriteFailed(string cause);
 }

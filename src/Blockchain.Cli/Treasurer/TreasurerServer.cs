@@ -48,8 +48,9 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
             json.SerializerOptions.RespectNullableAnnotations = true;
             json.SerializerOptions.RespectRequiredConstructorParameters = true;
         });
+        builder.Services.AddHttpContextAccessor();
         WebApplication app = builder.Build();
-        TreasurerLog log = new(app.Logger);
+        TreasurerLog log = new(app.Logger, TimeProvider.System);
         PageKey? runKey = options.Url is null ? new PageKey(TimeProvider.System) : null;
         ErrorPages.Use(app, app.Logger, fault => Explain(fault, log), static _ => null);
         RequestGuard.Use(app, options.Url);
@@ -60,7 +61,10 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
         app.Use((http, next) => GuardAsync(http, next, runKey, access, log));
         app.MapGet("/", () => WebFiles.Document("treasurer/index.html"));
         app.MapPost(SignInRoute, (SignInRequest body, HttpContext http) => SignIn(body, http, access, log));
-        AdminLink bank = new(new LedgerFolder(options.Data.Bank), log, app.Lifetime.ApplicationStopping);
+        IHttpContextAccessor current = app.Services.GetRequiredService<IHttpContextAccessor>();
+        AdminLink bank = new(
+            new LedgerFolder(options.Data.Bank), () => IsAdmitted(current.HttpContext!, runKey, access), log,
+            app.Lifetime.ApplicationStopping);
         MapBooks(app, new MoneyRoutes(bank, memory, log), new MemberRoutes(bank, log), new StatusRoutes(bank, log));
         try
         {
@@ -97,15 +101,20 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
     }
 
     /// <param name="runKey">Null behind a proxy.</param>
+    private static bool IsAdmitted(HttpContext http, PageKey? runKey, TreasurerAccess access)
+    {
+        (string? given, bool isSignIn) = (PartyGuard.RightOf(http), http.Request.Path.Value == SignInRoute);
+        return runKey is null
+            ? isSignIn ? access.IsInvited(given) : access.Admits(given)
+            : !isSignIn && PartyGuard.IsSame(given, runKey.Value);
+    }
+
     private static Task GuardAsync(
         HttpContext http, RequestDelegate next, PageKey? runKey, TreasurerAccess access, TreasurerLog log)
     {
         http.Response.Headers.CacheControl = "no-store";
         (string? given, string? path) = (PartyGuard.RightOf(http), http.Request.Path.Value);
-        bool isAdmitted = runKey is null
-            ? path == SignInRoute ? access.IsInvited(given) : access.Admits(given)
-            : path != SignInRoute && PartyGuard.IsSame(given, runKey.Value);
-        if (path == "/" || isAdmitted)
+        if (path == "/" || IsAdmitted(http, runKey, access))
         {
             return next(http);
         }
@@ -135,9 +144,7 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
         }
 
         log.Denied();
-        return Problems.Of(
-            StatusCodes.Status401Unauthorized, ProblemTypes.Prefix + "no-token", "Not signed in",
-            "this browser is not signed in. Ask your operator for a new link.");
+        return ProblemOf(AdminLink.NotSignedIn());
     }
 
     private static IResult? Explain(Exception? fault, TreasurerLog log)
@@ -148,6 +155,9 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
             fault = AdminLink.Refuse("the server cannot read or write its files. Ask your operator.");
         }
 
-        return fault is ApiException known ? Problems.Of(known.Status, known.Type, known.Title, known.Message) : null;
+        return fault is ApiException known ? ProblemOf(known) : null;
     }
+
+    private static IResult ProblemOf(ApiException error) =>
+        Problems.Of(error.Status, error.Type, error.Title, error.Message);
 }

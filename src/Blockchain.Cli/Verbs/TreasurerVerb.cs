@@ -75,9 +75,17 @@ internal static class TreasurerVerb
                 + $"{TreasurerAccess.InvitationDays} days. Any earlier link or sign-in no longer works.");
     }
 
-    private static void Revoke(TreasurerAccess access) => Console.Out.WriteLine(access.Revoke()
-        ? "The treasurer's link and sign-in no longer work."
-        : "Nobody has been invited. A page that runs without --web-url is open to its printed address until it stops.");
+    private static void Revoke(TreasurerAccess access)
+    {
+        bool wasInvited = access.Revoke();
+        Console.Out.WriteLine(
+            wasInvited ? "The treasurer's link and sign-in no longer work." : "Nobody has been invited.");
+        if (access.FindSite() is null)
+        {
+            Console.Error.WriteLine(
+                "warning: the page was started without --web-url, so its printed address works until you stop it.");
+        }
+    }
 
     private static async Task<int> RunAsync(TreasurerOptions options, bool opensBrowser, VerbContext context)
     {

@@ -87,8 +87,8 @@ public sealed class ExportFile(string path) : IDisposable
         (_reader, _peeked) = (null, null);
     }
 
-    private static bool HasOwnMember(ReadOnlySpan<byte> text) =>
-        text.IndexOf("\"kind\""u8) >= 0 || text.IndexOf("\"epoch\""u8) >= 0 || text.IndexOf("\"header\""u8) >= 0;
+    private static bool HasOwnMember(ReadOnlySpan<byte> text) => text.StartsWith("{\"index\":"u8)
+        || text.IndexOf("\"kind\""u8) >= 0 || text.IndexOf("\"epoch\""u8) >= 0 || text.IndexOf("\"header\""u8) >= 0;
 
     private byte[]? ReadNext(int maxLength, Func<byte[], bool>? mayExceedBlock = null)
     {

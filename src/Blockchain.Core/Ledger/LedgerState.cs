@@ -173,8 +173,12 @@ public sealed class LedgerState
         _transfers.TryFind(id, out var place) && _refundable[place.Index] is { Payee: > 0 } found ? found : null;
 
     /// <summary>Whether an account has guardians, and enough of them are open to approve anything.</summary>
-    public bool IsRecoverable(Account account) => account.Mandate.Guardians is { Threshold: > 0 } guardians
-        && guardians.Members.Count(id => !Find(id)!.IsClosed) >= guardians.Threshold;
+    public bool IsRecoverable(Account account) => IsRecoverableWithout(account, Limits.Bank);
+
+    /// <summary>The same, once another account is closed.</summary>
+    internal bool IsRecoverableWithout(Account account, int closed) =>
+        account.Mandate.Guardians is { Threshold: > 0 } guardians
+        && guardians.Members.Count(id => id != closed && !Find(id)!.IsClosed) >= guardians.Threshold;
 
     /// <summary>Whether these accounts can be opened next, in this order.</summary>
     public bool CanImport(IReadOnlyList<ImportedAccount> imports) =>

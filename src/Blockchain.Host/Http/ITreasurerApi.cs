@@ -58,12 +58,13 @@ internal sealed record ListFindings(string[] Conflicts, LineText[] Errors, LineT
 /// <param name="Balances">Their sum before the download is booked.</param>
 internal sealed record DownloadReview(ListFindings Findings, DownloadRow[] Rows, LeftOutRow[] LeftOut, string Balances);
 
+/// <param name="Id">For <see cref="RowChoices.Rows"/>.</param>
 /// <param name="Status">One of <see cref="RowStates"/> or <see cref="DownloadStates"/>.</param>
 /// <param name="Deposit">Null unless the row is valid and has an account.</param>
 /// <param name="Cells">The row's text, if it has no deposit.</param>
 /// <param name="CanAccept">Whether the treasurer may book it despite a doubt.</param>
 internal sealed record DownloadRow(
-    int Line, string Payer, string Status, DepositRowDto? Deposit, string? Cells, bool CanAccept);
+    int Line, string Id, string Payer, string Status, DepositRowDto? Deposit, string? Cells, bool CanAccept);
 
 /// <param name="Amount">Without its sign; null if it cannot be read.</param>
 internal sealed record LeftOutRow(int Line, string? Amount, string Cells);
@@ -81,7 +82,9 @@ internal sealed record MemberReview(ListFindings Findings, ImportRowDto[] Rows);
 
 /// <param name="Link">Null if the account is claimed or closed, or the bank has no general invitation.</param>
 /// <param name="IsForBrowser">Otherwise it is for the installed program.</param>
-internal sealed record InvitationDto(string? Link, bool IsForBrowser);
+/// <param name="Name">The account's own name, however it was asked for; null for the general invitation.</param>
+/// <param name="WasUsed">Whether a client has acted as the unclaimed account.</param>
+internal sealed record InvitationDto(string? Link, bool IsForBrowser, string? Name = null, bool WasUsed = false);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(AccountDto[]))]

@@ -6,6 +6,22 @@ namespace Blockchain.Host.Csv;
 /// treasurer had typed that column.</summary>
 internal static class ChosenPayers
 {
+    /// <summary>Gives each row an ID from its payer, date and amount, and its place among the rows that share them. So
+    /// a choice for one row also holds in an overlapping download.</summary>
+    public static IEnumerable<CsvRecord> Identify(ListHeader header, IEnumerable<CsvRecord> records)
+    {
+        Dictionary<string, int> counts = [];
+        return header.Options.Choices is null ? records : records.Select(WithId);
+
+        CsvRecord WithId(CsvRecord record)
+        {
+            string[] cells = [record[header.Party], record[header.Date], record[header.Amount]];
+            string facts = string.Join('\n', cells.Select(ListHeader.OneLine));
+            counts[facts] = counts.GetValueOrDefault(facts) + 1;
+            return record with { Id = $"{facts}\n{counts[facts]}" };
+        }
+    }
+
     /// <summary>A payer without a choice names no account, even if an account has the same name.</summary>
     public static CsvRecord Apply(ListHeader header, CsvRecord record)
     {
@@ -15,7 +31,7 @@ internal static class ChosenPayers
         }
 
         string payer = ListHeader.OneLine(record[header.Party]);
-        string? choice = choices.Find(record.Line, payer);
+        string? choice = choices.Find(record.Id, payer);
         string[] cells = new string[Math.Max(record.Cells.Length, choice is [_, ..] ? header.Party + 1 : 0)];
         for (int column = 0; column < cells.Length; column++)
         {

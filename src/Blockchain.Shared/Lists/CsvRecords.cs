@@ -12,6 +12,9 @@ internal sealed record CsvRecord(int Line, string[] Cells, string Raw, bool HasB
     /// <summary>The cell that a chosen account has replaced; null in a list without choices.</summary>
     public string? Payer { get; init; }
 
+    /// <summary>Identifies the row in every download that has it; empty in a list without choices.</summary>
+    public string Id { get; init; } = string.Empty;
+
     /// <summary>What was chosen for it; null for nothing. See <see cref="ChosenPayers"/>.</summary>
     public string? Choice { get; init; }
 

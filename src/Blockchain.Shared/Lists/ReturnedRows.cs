@@ -52,7 +52,10 @@ internal static class ReturnedRows
         };
         return ([doubt], note);
 
-        string? NameOf(CsvRecord row) => ledger.NameOf(row[header.Party].Trim());
+        // A return goes to the payer, whichever member the treasurer has chosen for a single row.
+        string? NameOf(CsvRecord row) => row.Payer is [_, ..] payer
+            ? ledger.NameOf(header.Options.Choices!.Payers.GetValueOrDefault(payer, "")) ?? $"payer {payer}"
+            : ledger.NameOf(row[header.Party].Trim());
 
         (string?, decimal?) KeyOf(CsvRecord row) => (NameOf(row), Magnitude(row[header.Amount]));
 

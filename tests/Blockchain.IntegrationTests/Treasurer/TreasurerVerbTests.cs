@@ -31,10 +31,10 @@ public sealed class TreasurerVerbTests
         string address = $"127.0.0.1:{Ports.Free()}", key = new('a', 64);
         string[] command = Regex.Match(unit, "blockchain (treasurer --web .*) --data").Groups[1].Value
             .Replace("127.0.0.1:8090", address).Split(' ');
-        Match setting = Regex.Match(unit, @"#\s+Environment=(\w+)=(\S+)");
+        Match setting = Regex.Match(unit, @"(?m)^Environment=(BLOCKCHAIN\w+)=(\S+)");
         await using ProcessRunner server = ProcessRunner.Start(
             data, new Dictionary<string, string> { [setting.Groups[1].Value] = setting.Groups[2].Value }, command);
-        (await server.WaitForOutputAsync("page: ")).Should().EndWith(" https://treasurer.example.org/");
+        (await server.WaitForOutputAsync("page: ")).Should().EndWith(" https://treasurer.invalid/");
         string link = (await ProcessRunner.RunAsync(data, "treasurer", "invite")).Output.Trim();
 
         (await SendAsync("sign-in", link[^64..])).Should().Be(HttpStatusCode.NoContent);

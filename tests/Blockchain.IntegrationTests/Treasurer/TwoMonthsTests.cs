@@ -69,10 +69,13 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
         await _club.PressAsync("Download the report");
         string report = await File.ReadAllTextAsync(await _club.DownloadAsync("Download", _bank.Office));
 
-        report.TrimEnd().Should().Be((await KeepByCommandsAsync()).TrimEnd());
+        FiguresOf(report).Should().Be(FiguresOf(await KeepByCommandsAsync())).And.Contain(",850.00,");
         _treasurer.ExpectNoErrors();
         _club.ExpectNoErrors();
     }
+
+    // Finalizing has moved one bank's time ahead.
+    private static string FiguresOf(string report) => Regex.Replace(report, "latest bank time .*", "").TrimEnd();
 
     private static string DownloadOf(Row[] rows, Func<Row, string>? account = null) => string.Concat(rows
         .Select(row => $"{row.Day};DE-{row.Payer};{row.Amount};{account?.Invoke(row)}\n")

@@ -33,7 +33,10 @@ public sealed class WebGuardTests : IAsyncLifetime
         string proof =
             $"{KeyProof.Header}: {(await issued.Content.ReadFromJsonAsync(WebJson.Default.ChallengeDto))!.Challenge}";
         string[] closed =
-            [AdminRoutes.Status, "/metrics", "/events", "/steps", "/openapi/v1.json", "/accounts/1/history"];
+        [
+            AdminRoutes.Status, ITreasurerApi.Link, ITreasurerApi.Download, ITreasurerApi.Members, ITreasurerApi.Import,
+            "/metrics", "/events", "/steps", "/openapi/v1.json", "/accounts/1/history",
+        ];
 
         foreach (string path in closed)
         {

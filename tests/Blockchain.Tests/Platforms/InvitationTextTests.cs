@@ -35,7 +35,10 @@ public sealed class InvitationTextTests : IDisposable
     {
         Environment.SetEnvironmentVariable(Invocation.Variable, "bin/ledger");
 
-        BankAdmin.DescribeUnknown("maria").Should().Contain("'bin/ledger admin resume maria'");
+        string fromBank = BankAdmin.DescribeUnknown("maria");
+
+        fromBank.Should().NotContain("bin/ledger", "the bank does not know how its caller was started");
+        Invocation.Here(fromBank).Should().Contain("'bin/ledger admin resume maria'");
         StopReason.Of(new ClientEvent.JoinRefused(JoinRefusal.Forked))!.Lines
             .Should().ContainMatch("*'bin/ledger client rejoin'*");
     }

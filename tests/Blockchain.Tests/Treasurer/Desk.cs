@@ -22,6 +22,7 @@ internal sealed class Desk : IAsyncDisposable
     private readonly HttpClient _http = new();
     private readonly Logs _logs = new(LogLevel.Information, interactive: true);
     private readonly int _port = IntegrationTests.Support.Ports.Free();
+    private Uri _site = new(Origin);
 
     public Site Site { get; private init; } = null!;
 
@@ -56,8 +57,9 @@ internal sealed class Desk : IAsyncDisposable
     public async Task<HttpStatusCode> SignInAsync(string invitation, string key) =>
         (await SendAsync("POST /page/sign-in", new SignInRequest(key), invitation)).Status;
 
-    public async Task RestartAsync()
+    public async Task RestartAsync(bool isBehindProxy = true)
     {
+        _site = new Uri(isBehindProxy ? Origin : $"http://127.0.0.1:{_port}");
         await Server.DisposeAsync();
         await Site.StopBankAsync();
         await Site.StartBankAsync(options => options.Deposit = default);
@@ -71,8 +73,8 @@ internal sealed class Desk : IAsyncDisposable
         string[] words = request.Split(' ');
         using HttpRequestMessage message = new(new HttpMethod(words[0]), $"http://127.0.0.1:{_port}{words[1]}");
         message.Content = body is null ? null : JsonContent.Create(body);
-        message.Headers.Host = new Uri(Origin).Host;
-        message.Headers.Add("Origin", Origin);
+        message.Headers.Host = _site.Authority;
+        message.Headers.Add("Origin", _site.GetLeftPart(UriPartial.Authority));
         message.Headers.Authorization = key == "" ? null : new("Bearer", key ?? Key);
         change?.Invoke(message);
         using HttpResponseMessage response = await _http.SendAsync(message);
@@ -119,6 +121,6 @@ internal sealed class Desk : IAsyncDisposable
     }
 
     private async Task StartServerAsync() => Server = await TreasurerServer.StartAsync(
-        new TreasurerOptions(new DataFolders(Site.Data), new(IPAddress.Loopback, _port), new Uri(Origin)), _logs,
-        default);
+        new(new DataFolders(Site.Data), new(IPAddress.Loopback, _port), _site.IsLoopback ? null : _site),
+        _logs, default);
 }

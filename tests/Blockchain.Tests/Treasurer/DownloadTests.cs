@@ -46,16 +46,75 @@ public sealed class DownloadTests
     {
         await using Desk desk = await Desk.StartAsync();
         await desk.BookAsync(Desk.Download(May, ("A1", "ann"), ("B1", "ann")));
+        long? block = (await desk.CheckAsync(Desk.Download(May))).Review!.Rows[1].Deposit!.Block;
 
         DownloadAnswer held = await desk.BookAsync(Desk.Download(file, ("B1", "bob")));
 
         Desk.StatesOf(held).Should().BeEquivalentTo(other, "bob HELD");
         held.Review!.Findings.Notes.Should().Contain(note => note.Text.StartsWith("ann has received 45.00"));
-        long block = (await desk.CheckAsync(Desk.Download(May) with { Choices = new([], new() { [4] = "ann" }) }))
-            .Review!.Rows[1].Deposit!.Block!.Value;
         await desk.ActAsAsync("ann", $"refund {block}");
         Desk.StatesOf(await desk.BookAsync(Desk.Download(file))).Should().Contain("bob SUCCESS");
         (await desk.Site.BalancesAsync()).Should().EndWith("bob 45.00");
+    }
+
+    [Slow]
+    [Fact]
+    public async Task The_choice_for_one_row_holds_in_an_overlapping_download_and_hides_no_return()
+    {
+        await using Desk desk = await Desk.StartAsync();
+        const string Rows = "2026-05-03,A1,30.00\n2026-05-03,A1,30.00\n2026-05-04,A1,500.00\n2026-05-05,A1,7.00\n"
+            + "2026-05-06,A1,-7.00\n";
+        DownloadRequest first = Desk.Download(Headings + Rows, Payers);
+        string[] ids = [.. (await desk.CheckAsync(first)).Review!.Rows.Select(row => row.Id)];
+        RowChoices changes = new([], new() { [ids[1]] = "bob", [ids[2]] = RowChoices.LeftOut, [ids[3]] = "bob" });
+
+        DownloadAnswer booked = await desk.BookAsync(first with { Choices = changes });
+        await desk.RestartAsync();
+        DownloadAnswer next = await desk.BookAsync(Desk.Download($"{Headings}2026-05-01,A1,1.00\n{Rows}"));
+
+        Desk.StatesOf(booked).Should().Equal("ann SUCCESS", "bob SUCCESS", "DECLINED", "bob HELD");
+        Desk.StatesOf(next).Should().Equal("ann SUCCESS", "ann HELD", "bob HELD", "DECLINED", "bob HELD");
+    }
+
+    [Slow]
+    [Fact]
+    public async Task A_deposit_that_was_given_back_is_held_in_an_overlapping_download()
+    {
+        await using Desk desk = await Desk.StartAsync();
+        await desk.BookAsync(Desk.Download(May, Payers));
+        long? block = (await desk.CheckAsync(Desk.Download(May))).Review!.Rows[1].Deposit!.Block;
+        await desk.ActAsAsync("bob", $"refund {block}");
+
+        DownloadAnswer june = await desk.BookAsync(Desk.Download(June));
+
+        Desk.StatesOf(june).Should().Equal("bob HELD", "ann SUCCESS");
+        june.Review!.Findings.Notes.Should().Contain(note => note.Text.StartsWith("bob has given back"));
+    }
+
+    [Slow]
+    [Theory]
+    [InlineData("dues", "", "bob HELD")]
+    [InlineData("", "dues", "bob HELD")]
+    [InlineData("dues ann", "dues bob", "bob READY")]
+    public async Task Only_two_memos_tell_a_row_from_another_members_deposit(string first, string second, string state)
+    {
+        await using Desk desk = await Desk.StartAsync();
+        const string Row = "Date,IBAN,Amount,Memo\n2026-05-03,A1,30.00,";
+        await desk.BookAsync(Desk.Download($"{Row}{first}\n", Payers));
+
+        Desk.StatesOf(await desk.CheckAsync(Desk.Download($"{Row}{second}\n", ("A1", "bob")))).Should().Equal(state);
+    }
+
+    [Slow]
+    [Fact]
+    public async Task An_unused_column_that_may_mean_money_out_needs_a_confirmation()
+    {
+        await using Desk desk = await Desk.StartAsync();
+
+        DownloadAnswer answer =
+            await desk.CheckAsync(Desk.Download("Date,IBAN,Amount,Af Bij\n2026-05-03,B1,40.00,Af\n", Payers));
+
+        answer.Review!.Findings.Warnings.Should().ContainSingle().Which.Text.Should().Contain("Af Bij");
     }
 
     [Slow]
@@ -84,9 +143,10 @@ public sealed class DownloadTests
                 + "2026-05-04,B1,,9.00\n2026-05-05,B1,9.00,\n",
             ("B1", "bob"), ("", "bob"));
         request = request with { Columns = new(["to=IBAN", "amount=Credit"], [], [], null, "Debit", false) };
-        RowChoices choices = new(new() { ["ann"] = "bob" }, new() { [2] = "club", [3] = RowChoices.LeftOut });
 
         DownloadAnswer asked = await desk.BookAsync(request);
+        string[] ids = [.. asked.Review!.Rows.Select(row => row.Id)];
+        RowChoices choices = new(new() { ["ann"] = "bob" }, new() { [ids[0]] = "club", [ids[1]] = RowChoices.LeftOut });
         DownloadAnswer booked = await desk.BookAsync(request with { Choices = choices });
 
         Desk.StatesOf(asked).Should().Equal("NEW_PAYER", "NEW_PAYER", "NEW_PAYER", "bob HELD");
@@ -176,7 +236,9 @@ public sealed class DownloadTests
             "Date,IBAN,Amount,Memos,key,Team\n2026-05-03,A1,5,x,k,red\n2026-05-03,B1,6,y,l,blue\n",
         ];
         string[] imports =
-            ["name,saldo\ncy,5\n", "name,balance\nann,5\n", "name,balance\nann,-5\n", "name,limit\nann,5\n", "who\nx\n"];
+        [
+            "name,saldo\ncy,5\n", "name,balance\nann,5\n", "name,balance\nann,-5\n", "name,limit\nann,5\n", "who\nx\n",
+        ];
 
         List<string> answers = [];
         foreach (string csv in downloads)

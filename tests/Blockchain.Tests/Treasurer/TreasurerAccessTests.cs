@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using System.Text.RegularExpressions;
 using Blockchain.Cli.Treasurer;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
@@ -67,6 +68,71 @@ public sealed class TreasurerAccessTests
             .Should().NotContain(["key.json", "invitation.json"]);
     }
 
+    [Slow]
+    [Fact]
+    public async Task A_request_whose_body_arrives_after_a_revocation_books_nothing()
+    {
+        await using Desk desk = await Desk.StartAsync();
+        long blocks = desk.Site.Bank.Blocks;
+        const string Body = """{"account":"ann","amount":"50","shown":"0.00"}""";
+        using StreamReader answer = await StartPostAsync(desk, "limit", desk.Key, Body.Length);
+        (await ReadStatusAsync(answer)).Should().Contain(" 100 ", "the key has been accepted");
+
+        desk.Access.Revoke();
+        await answer.BaseStream.WriteAsync(Encoding.ASCII.GetBytes(Body));
+
+        (await ReadStatusAsync(answer)).Should().Contain(" 401 ");
+        desk.Site.Bank.Blocks.Should().Be(blocks);
+    }
+
+    [Fact]
+    public async Task Without_a_proxy_only_the_key_of_this_run_is_admitted()
+    {
+        await using Desk desk = await Desk.StartAsync(members: null);
+
+        await desk.RestartAsync(isBehindProxy: false);
+
+        await ExpectAsync(desk, 401, key: "");
+        await ExpectAsync(desk, 401, desk.Key);
+        (await desk.SendAsync("POST /page/key", key: OtherKey)).Status.Should().Be(HttpStatusCode.Unauthorized);
+        (await desk.SignInAsync(desk.Invitation, desk.Key)).Should().Be(HttpStatusCode.Unauthorized);
+        string key = Regex.Match(desk.Server.Address.Fragment, @"\w+$").Value;
+        (await desk.SendAsync("GET /page/state", key: key)).Status.Should().Be(HttpStatusCode.OK);
+    }
+
+    [Slow]
+    [Fact]
+    public async Task A_caller_can_fill_neither_the_log_nor_the_remembered_payers()
+    {
+        await using Desk desk = await Desk.StartAsync();
+        const string Download = "Date,IBAN,Amount\n2026-05-03,DE1,30\n";
+
+        await ExpectAsync(desk, 401, OtherKey);
+        await desk.RefuseAsync("link", new LinkRequest(new string('x', 1_000)));
+        await desk.RefuseAsync("download", Desk.Download(Download, (new string('x', 1_000_001), "ann")));
+        await desk.BookAsync(Desk.Download(Download, ("DE1", "ann")));
+        await desk.RestartAsync();
+
+        string[] log = await File.ReadAllLinesAsync(Path.Combine(desk.Folder, "treasurer.log"));
+        log.Count(line => line.Contains("no valid key")).Should().BeInRange(1, 2);
+        log.Should().OnlyContain(line => line.Length < 900 && !line.Contains("DE1"))
+            .And.ContainMatch("*assigned payers or rows to ann*").And.ContainMatch("*depositing 30.00 in 1 row*");
+    }
+
+    [Theory]
+    [InlineData("GET", ITreasurerApi.Link)]
+    [InlineData("POST", ITreasurerApi.Download)]
+    [InlineData("POST", ITreasurerApi.Members)]
+    [InlineData("POST", ITreasurerApi.Import)]
+    public async Task The_banks_routes_for_the_page_need_the_admin_credential(string method, string route)
+    {
+        await using Operations.Site site = await Operations.Site.StartAsync();
+        using HttpClient http = Rest.Connect(site.Invitation!, self: null);
+        using HttpRequestMessage request = new(new HttpMethod(method), route);
+
+        (await http.SendAsync(request)).StatusCode.Should().Be(HttpStatusCode.Forbidden);
+    }
+
     [Fact]
     public void A_link_expires_after_seven_days_but_a_sign_in_does_not()
     {
@@ -111,6 +177,7 @@ public sealed class TreasurerAccessTests
                 await desk.RefuseAsync("close", new CloseRequest(name, [])),
                 await desk.RefuseAsync("deposit", new DepositOrder(Guid.NewGuid(), name, "1", "2026-01-01", "", [])),
                 await desk.RefuseAsync("import", new { file = name, columns = (string?)null, reviewed = "" }),
+                await desk.RefuseAsync("finalize", new FinalizeRequest("2026-01-01", Zone: name)),
             ];
             answers.Should().NotContain(answer => answer.Contains("PRIVATE") || answer.Contains("claim:"));
         }
@@ -136,18 +203,32 @@ public sealed class TreasurerAccessTests
 
     [Slow]
     [Fact]
-    public async Task An_oversized_file_is_refused_before_it_is_sent()
+    public async Task A_file_is_refused_before_it_is_sent_if_it_is_oversized_or_has_no_key()
     {
         await using Desk desk = await Desk.StartAsync(members: null);
-        using TcpClient socket = new();
+
+        using StreamReader large = await StartPostAsync(desk, "download", desk.Key, ListFile.MaxBytes / 2 * 3);
+        using StreamReader foreign = await StartPostAsync(desk, "download", OtherKey, ListFile.MaxBytes);
+
+        (await ReadStatusAsync(large)).Should().Contain(" 413 ");
+        (await ReadStatusAsync(foreign)).Should().Contain(" 401 ");
+    }
+
+    /// <summary>Sends the headers, and asks whether to send the body.</summary>
+    private static async Task<StreamReader> StartPostAsync(Desk desk, string route, string key, int length)
+    {
+        Socket socket = new(SocketType.Stream, ProtocolType.Tcp);
         await socket.ConnectAsync(IPAddress.Loopback, new Uri(desk.Server.App.Urls.Single()).Port);
+        await socket.SendAsync(Encoding.ASCII.GetBytes(
+            $"POST /page/{route} HTTP/1.1\r\nHost: treasurer.test\r\nAuthorization: Bearer {key}\r\n"
+                + $"Expect: 100-continue\r\nContent-Type: application/json\r\nContent-Length: {length}\r\n\r\n"));
+        return new StreamReader(new NetworkStream(socket, ownsSocket: true));
+    }
 
-        await socket.GetStream().WriteAsync(Encoding.ASCII.GetBytes(
-            $"POST /page/download HTTP/1.1\r\nHost: treasurer.test\r\nAuthorization: Bearer {desk.Key}\r\n"
-                + $"Content-Type: application/json\r\nContent-Length: {ListFile.MaxBytes / 2 * 3}\r\n\r\n"));
-
-        (await new StreamReader(socket.GetStream()).ReadLineAsync().WaitAsync(Client.SmallNetwork.Patience))
-            .Should().Contain(" 413 ");
+    private static async Task<string?> ReadStatusAsync(StreamReader answer)
+    {
+        string? line = await answer.ReadLineAsync().WaitAsync(Client.SmallNetwork.Patience);
+        return line == "" ? await ReadStatusAsync(answer) : line;
     }
 
     private static async Task ExpectAsync(

@@ -34,9 +34,10 @@ internal sealed class BooksEndpoints
         }
 
         Zone zone = Zone.Parse(request.Parameter("tz"));
-        return await app.AnswerAsync(Requirement.Read, request, async op => ApiResponse.Ok(await FindGapAsync(op) is { } gap
-            ? new ReconcileAnswer(gap, null)
-            : new ReconcileAnswer(null, await new BookQueries(op.Session).ReconcileAsync(amount, zone))));
+        return await app.AnswerAsync(Requirement.Read, request, async op => ApiResponse.Ok(
+            await FindGapAsync(op) is { } gap
+                ? new ReconcileAnswer(gap, null)
+                : new ReconcileAnswer(null, await new BookQueries(op.Session).ReconcileAsync(amount, zone))));
     }
 
     public Task<ApiResponse> ReportAsync(ApiRequest request, ClientApplication app)

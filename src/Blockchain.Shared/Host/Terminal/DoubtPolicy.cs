@@ -1,7 +1,8 @@
 namespace Blockchain.Host.Terminal;
 
 /// <summary>Decides what becomes of a doubt: input that has a valid reading, which may not be the one that its author
-/// meant. A new doubt would stop jobs that pass <c>--strict</c>, so the set is closed.</summary>
+/// meant. A new doubt would stop jobs that pass <c>--strict</c>, so one may be added only where the result without
+/// it is wrong.</summary>
 /// <param name="IsStrict">Whether the command has <c>--strict</c>.</param>
 internal readonly record struct DoubtPolicy(bool IsStrict, Attendance Attendance)
 {

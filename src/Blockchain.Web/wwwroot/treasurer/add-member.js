@@ -19,6 +19,9 @@ export function addScreen({ accounts }) {
 
     async function request() {
         const names = guardians.selected().map(party => party.name);
+        if (accounts.some(account => account.name.toLowerCase() === name.value.trim().toLowerCase())) {
+            throw new Error("an account already has this name. Choose another one for a new member.");
+        }
         if (Boolean(collector.value) !== Boolean(allowance.value.trim())) {
             throw new Error("for dues, give both who may collect and how much.");
         }

@@ -2,6 +2,9 @@
 import { Failure, post } from "../member/api.js";
 
 export const NOT_SIGNED_IN = 401;
+
+/** Only a request without a valid key is rate limited. */
+export const TOO_MANY = 429;
 const TOO_LARGE = 413;
 
 /**

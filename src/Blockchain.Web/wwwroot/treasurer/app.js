@@ -5,7 +5,7 @@ import { host } from "../member/host.js";
 import { action, failure, page, replace } from "../member/parts.js";
 import { isStorageBlocked } from "../member/storage.js";
 import { addScreen } from "./add-member.js";
-import { NOT_SIGNED_IN } from "./api.js";
+import { NOT_SIGNED_IN, TOO_MANY } from "./api.js";
 import { depositScreen } from "./deposit.js";
 import { downloadScreen } from "./download.js";
 import { importScreen } from "./import.js";
@@ -52,7 +52,7 @@ async function choose() {
 /** @param {unknown} error @returns {[HTMLElement, null]} */
 function explain(error) {
     const secret = invitation();
-    if (error instanceof Failure && error.status === NOT_SIGNED_IN) {
+    if (error instanceof Failure && [NOT_SIGNED_IN, TOO_MANY].includes(error.status)) {
         return [secret ? signInScreen(secret) : signedOutScreen(), null];
     }
     return [page("This cannot be shown", failure(error), action("Try again", draw)), null];

@@ -43,8 +43,8 @@ export function tally(rows) {
 }
 
 /** Asks once for each payer, and for each row that has none.
- * @param {Books} books @param {Row[]} rows @param {Decisions} decisions @param {Run} run */
-export function newPayers(books, rows, decisions, run) {
+ * @param {Books} books @param {Row[]} rows @param {Run} run */
+export function newPayers(books, rows, run) {
     /** @type {Map<string | number, { row: Row, size: number }>} */
     const groups = new Map();
     for (const row of rows) {
@@ -58,11 +58,10 @@ export function newPayers(books, rows, decisions, run) {
         if (answered.length === 0) {
             throw new Error("choose a member for each payer.");
         }
-        for (const { row, select } of answered.filter(each => !each.row.payer)) {
-            decisions.lines[row.line] = chosenIn(select);
-        }
-        const named = answered.filter(each => each.row.payer);
-        await run({ payers: named.map(({ row, select }) => [row.payer, chosenIn(select)]) });
+        await run({
+            payers: answered.filter(({ row }) => row.payer).map(({ row, select }) => [row.payer, chosenIn(select)]),
+            rows: answered.filter(({ row }) => !row.payer).map(({ row, select }) => [row.id, chosenIn(select)]),
+        });
     }
 
     return form([
@@ -76,7 +75,7 @@ export function newPayers(books, rows, decisions, run) {
 
 /** Its form is made when it is opened, because a menu of all members for every row would be slow.
  * @param {Books} books @param {Row} row @param {Decisions} decisions @param {Run} run */
-function changer(books, { line, payer }, decisions, run) {
+function changer(books, { line, id, payer }, decisions, run) {
     const details = h("details", {}, h("summary", { "aria-label": `Change the member of line ${line}` }, "Change"));
     details.addEventListener("toggle", () => {
         const [select, always] = [memberMenu(books), input({ type: "checkbox" })];
@@ -84,9 +83,8 @@ function changer(books, { line, payer }, decisions, run) {
 
         async function change() {
             decisions.accepted.clear();
-            delete decisions.lines[line];
-            Object.assign(decisions.lines, always.checked ? {} : { [line]: chosenIn(select) });
-            await run({ payers: always.checked ? [[payer, chosenIn(select)]] : [], line });
+            const account = chosenIn(select);
+            await run({ payers: always.checked ? [[payer, account]] : [], rows: [[id, account]], line });
         }
 
         details.append(form([field(`Member for line ${line}`, select),

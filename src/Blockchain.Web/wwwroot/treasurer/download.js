@@ -15,13 +15,13 @@ import { questionsOf, sheetForm } from "./sheet.js";
  * @typedef {import("./types.js").DownloadReview} DownloadReview
  *
  * @typedef {object} Decisions What the treasurer has said about one file.
- * @property {Record<number, string>} lines The member of single rows.
  * @property {Set<number>} accepted The held rows to deposit anyway.
  * @property {Set<number>} settled The outgoing rows that need no withdrawal.
  * @property {string} realMoney
  *
  * @typedef {object} Step
  * @property {[string, string][]} [payers] Those to remember, each with its member.
+ * @property {[string, string][]} [rows] The same for single rows, by their IDs.
  * @property {string | null} [reviewed] The digest to confirm.
  * @property {string | null} [expectTotal]
  * @property {number} [line] The row to return to.
@@ -34,7 +34,7 @@ const FINAL = "You cannot take a deposit back; only the member or their guardian
 const RETRY = "Check the same file again. It shows what is deposited, and no row is deposited twice.";
 
 /** @returns {Decisions} */
-const undecided = () => ({ lines: {}, accepted: new Set(), settled: new Set(), realMoney: "" });
+const undecided = () => ({ accepted: new Set(), settled: new Set(), realMoney: "" });
 
 /** @param {DownloadReview} review @param {string} status */
 const totalOf = ({ rows }, status) =>
@@ -52,17 +52,17 @@ export function downloadScreen(books) {
     });
 
     /** @param {Step} step */
-    async function run({ payers = [], reviewed = null, expectTotal = null, line }) {
+    async function run({ payers = [], rows = [], reviewed = null, expectTotal = null, line }) {
         const own = ++version;
         const body = {
-            ...await chooser.request(), choices: { payers: Object.fromEntries(payers), lines: decisions.lines },
-            accepted: [...decisions.accepted], expectTotal, reviewed,
+            ...await chooser.request(), accepted: [...decisions.accepted], expectTotal, reviewed,
+            choices: { payers: Object.fromEntries(payers), rows: Object.fromEntries(rows) },
         };
 
-        // Nothing else may be pressed on a review that is about to be replaced.
-        result.inert = true;
+        // Nothing may be pressed on a review that is about to be replaced, and nothing may discard a booking's result.
+        [result.inert, chooser.element.inert] = [true, reviewed !== null];
         const answer = await withProgress(progress, call("download", body, reviewed ? RETRY : undefined))
-            .finally(() => result.inert = false);
+            .finally(() => result.inert = chooser.element.inert = false);
         if (own === version) {
             present(answer, reviewed !== null, line);
         }
@@ -94,7 +94,7 @@ export function downloadScreen(books) {
         const unknown = review?.rows.filter(row => row.status === "NEW_PAYER") ?? [];
         const [title, content] = !review || questions.length > 0
             ? ["What do the columns mean?", askAboutColumns(questions)]
-            : unknown.length > 0 ? ["Who paid?", newPayers(books, unknown, decisions, run)]
+            : unknown.length > 0 ? ["Who paid?", newPayers(books, unknown, run)]
             : [answer.isBooked ? "Result" : "Review", describe(answer, review, wasConfirmed, line)];
         chooser.offer(sheet, questions.length > 0 || (unknown.length > 0 && sheet.choices.columns.length === 0));
         const heading = h("h2", { tabindex: -1 }, title);

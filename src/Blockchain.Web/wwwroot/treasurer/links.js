@@ -27,8 +27,8 @@ export function personalLink(account) {
             "Press the button again. It makes only one new link."), true);
         place.replaceChildren(h("div", { class: "stack", tabindex: -1 },
             isNew && note("good", "This is the new link. The earlier one no longer works."),
-            invitation.wasUsed && note("warn", "Someone has acted as this account with an earlier link. If that was "
-                + "not your group, check its history, guardians and allowances, and tell your operator."),
+            isNew && invitation.wasUsed && note("warn", "Someone has acted as this account with an earlier link. "
+                + "If that was not your group, check its history, guardians and allowances, and tell your operator."),
             display(invitation),
             h("details", {}, h("summary", {}, "The link was lost, or went to the wrong person"),
                 form([hint("A new link makes this one void.")], "Make a new link", renew))));

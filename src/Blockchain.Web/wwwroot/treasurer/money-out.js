@@ -58,7 +58,7 @@ export function moneyOut({ site }, { leftOut }, balances, decisions) {
         return [
             h("div", { class: "line" }, h("span", { class: "what" }, quoted(cells)),
                 size && h("b", { class: "sum" }, amount(size))),
-            size ? h("label", { class: "check" }, box, `Line ${line} is withdrawn already, or needs no withdrawal`)
+            size ? h("label", { class: "check" }, box, `Line ${line} is withdrawn already, or is not a payout`)
                 : hint(`Line ${line} has no amount. If another column has it, choose "Money out" for that column.`),
         ];
     }
@@ -69,8 +69,10 @@ export function moneyOut({ site }, { leftOut }, balances, decisions) {
         element: [
             leftOut.length > 0 && section("Money out, and other rows that are not deposits",
                 h("p", {}, "Nothing here is booked on this page. Enter each payout with ",
-                    accountPage(site, "withdraw", "Withdraw"), " on the group's account page. A payout that a member "
-                    + "has withdrawn needs nothing, nor does a returned payment or cash taken from the bank."),
+                    accountPage(site, "withdraw", "Withdraw"), " on the group's account page. If the bank has returned "
+                    + "a payment that is deposited, its member gives that deposit back instead."),
+                hint("Check the box of a row that needs neither: a payout that its member has withdrawn, the return of "
+                    + "a held row, cash taken from the bank, or a payment that is still pending."),
                 paged(leftOut, render)),
             section("Compare with the real money", field("Real money (optional)", real,
                 "The bank balance at the end of this download, plus the group's cash."), comparison),

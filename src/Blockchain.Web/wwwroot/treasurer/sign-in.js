@@ -4,18 +4,20 @@ import { keepKey } from "../member/api.js";
 import { form, hint, page } from "../member/parts.js";
 import { store } from "../member/storage.js";
 
-const NEXT_KEY = "next-key";
-
 /** The secret in the address; undefined for none. */
 export const invitation = () => /^#treasurer-([\da-f]+)$/.exec(location.hash)?.[1];
 
 const newKey = () =>
     Array.from(crypto.getRandomValues(new Uint8Array(32)), byte => byte.toString(16).padStart(2, "0")).join("");
 
-/** The key is stored first, so that a retry after a lost reply registers the same one. @param {string} secret */
+/**
+ * The key is stored first, so that a retry after a lost reply registers the same one. Another link gets another key.
+ * @param {string} secret
+ */
 async function register(secret) {
-    const key = localStorage.getItem(NEXT_KEY) ?? newKey();
-    store(NEXT_KEY, key);
+    const pending = `next-key-${secret.slice(0, 16)}`;
+    const key = localStorage.getItem(pending) ?? newKey();
+    store(pending, key);
     const response = await fetch("/page/sign-in", {
         method: "POST",
         headers: { "Authorization": `Bearer ${secret}`, "Content-Type": "application/json" },
@@ -27,7 +29,7 @@ async function register(secret) {
             : "there was no answer. Try again in this browser.");
     }
     keepKey(key);
-    localStorage.removeItem(NEXT_KEY);
+    localStorage.removeItem(pending);
     location.replace("#/");
 }
 
