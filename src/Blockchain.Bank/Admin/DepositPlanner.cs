@@ -155,7 +155,8 @@ internal sealed class DepositPlanner
     // A former member's row may repeat an earlier download, so it is an error only if it has not been held.
     private void RefuseClosedAccounts()
     {
-        string advice = _isStrict ? "" : " If this row is deposited already, --strict holds it.";
+        string advice = _isFromPage ? " Choose Change, give the row to the group's own account, and pay the money back."
+            : _isStrict ? "" : " If this row is deposited already, --strict holds it.";
         _checker.Errors.AddRange(_rows.Where(row => row.Status == RowStates.Ready && _closed.ContainsKey(row.Line))
             .Select(row => (row.Line, _closed[row.Line] + advice)));
     }

@@ -26,6 +26,7 @@ internal static class DownloadReviewer
             Sign = ListSyntax.Positive,
             IsFromPage = true,
             Choices = body.Choices,
+            ShortensMemos = body.ShortensMemos,
         };
 
         // Keys that are numbered by line cannot be mistyped or shift. A strict check holds repeated rows all the same.
@@ -50,7 +51,7 @@ internal static class DownloadReviewer
             [.. plan.Findings.Warnings, .. plan.List.Warnings, .. plan.Findings.Doubts.Select(each => each.Message)],
             [.. plan.Holds.Select(doubt => doubt.Message), .. plan.Reversals, .. plan.Remarks],
             plan.List.Notes, plan.List.Columns, locksOut: plan.Objection is not null);
-        return new DownloadReview(findings, rows, DescribeLeftOut(source, body.Outgoing), $"{plan.Balances}");
+        return new DownloadReview(findings, rows, DescribeLeftOut(plan, body.Outgoing), $"{plan.Balances}");
     }
 
     private static DownloadRow[] DescribeRows(DepositPlan plan, ListSource source)
@@ -86,16 +87,20 @@ internal static class DownloadReviewer
             Deposit: null, CellsOf(source.Header, record), CanAccept: false);
     }
 
-    private static LeftOutRow[] DescribeLeftOut(ListSource source, string? outgoing)
+    private static LeftOutRow[] DescribeLeftOut(DepositPlan plan, string? outgoing)
     {
+        ListSource source = plan.List.Source!;
         ListHeader header = source.Header;
+        HashSet<int> held = [.. plan.Rows.Where(row => row.Status == RowStates.Held).Select(row => row.Line)];
+        HashSet<int?> returns = [.. plan.Holds.Where(doubt => held.Contains(doubt.Line)).Select(doubt => doubt.Return)];
         int column = header.Named.FirstOrDefault(each => header.ReferenceTo(each) == outgoing, -1);
         IEnumerable<int> incoming = source.Transfers.Concat(source.Declined).Select(record => record.Line);
         return
         [
             .. source.All.ExceptBy(incoming, record => record.Line)
                 .Select(record => new LeftOutRow(
-                    record.Line, AmountOf(record[header.Amount]) ?? AmountOf(record[column]), CellsOf(header, record))),
+                    record.Line, AmountOf(record[header.Amount]) ?? AmountOf(record[column]), CellsOf(header, record),
+                    returns.Contains(record.Line))),
         ];
 
         static string? AmountOf(string cell) =>

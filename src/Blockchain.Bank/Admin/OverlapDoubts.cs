@@ -46,8 +46,8 @@ internal sealed class OverlapDoubts(bool isStrict, bool isFromPage)
 
     private string ExplainMove(Transfer deposit, string owner, int[] lines) => isFromPage
         ? $"{owner} has received {deposit.Amount} with this date from a download, and no row here accounts for that. "
-            + $"If it was this payment and {owner} is right, leave the row held. If {owner} is wrong, have them or "
-            + "their guardians give it back, and then check this file again."
+            + $"If this is another payment, include it. If it is the same and {owner} is right, leave it held. If "
+            + $"{owner} is wrong, have them or their guardians give it back, and then check this file again."
         : $"this row may be the {deposit.Amount} that {owner} has received as '{deposit.PaymentKey}', which is no "
             + "longer in the list. If that account was wrong, have its deposit reversed before you book this row"
             + $"{RowFilter.Note(". The same applies to lines", lines.Skip(1))}.{Advice}";

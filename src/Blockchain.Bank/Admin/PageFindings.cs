@@ -19,10 +19,10 @@ internal static class PageFindings
         IEnumerable<(int Line, string Text)> errors, IEnumerable<(int Line, string Text)> warnings,
         IEnumerable<(int Line, string Text)> notes, IEnumerable<string> general, UnusedColumns columns, bool locksOut)
     {
-        ILookup<bool, string> byIsDoubtful = columns.Remarks.ToLookup(each => each.IsDoubtful, each => each.Text);
-        IEnumerable<(int, string)> unused = byIsDoubtful[true]
-            .Select(text => (0, $"{text}. Under Columns, keep only some of its rows, or ignore it."));
-        IEnumerable<(int, string)> whole = general.Concat(byIsDoubtful[false]).Select(text => (0, text));
+        // A command asks about these at a terminal.
+        IEnumerable<(int, string)> unused = columns.Remarks
+            .Select(remark => (0, $"{remark.Text}. Under Columns, choose \"Only\" or \"Does not matter\" for it."));
+        IEnumerable<(int, string)> whole = general.Select(text => (0, text));
         return new ListFindings(
             [], Sort(locksOut ? errors.Append((0, LocksOut)) : errors), Sort(warnings.Concat(unused)),
             Sort(notes.Concat(whole)));

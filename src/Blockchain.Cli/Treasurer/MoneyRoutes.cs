@@ -78,7 +78,8 @@ internal sealed class MoneyRoutes(AdminLink link, DownloadMemory memory, Treasur
         }
 
         DownloadBody body = new(
-            request.File, sheet.Options, memory.Choices, request.Accepted, sheet.Choices.Outgoing, request.ExpectTotal);
+            request.File, sheet.Options, memory.Choices, request.Accepted, sheet.Choices.Outgoing, request.ExpectTotal,
+            ShortensMemos: sheet.Choices.ShortensMemos);
         (SheetAnswer columns, DownloadReview? review) =
             await sheet.ReviewAsync(() => bank.Page.ReviewDownloadAsync(body, bank.Stopping));
         if (request.Columns is not null && review is { Findings.Conflicts: [] })

@@ -31,7 +31,8 @@ internal sealed record OrderAnswer(BookingDto Booking, string[] Doubts, bool IsD
 /// <param name="Outgoing">The heading of a separate column for outgoing amounts.</param>
 /// <param name="ByPosition">Whether the file has no heading row.</param>
 internal sealed record ColumnChoices(
-    string[] Columns, string[] Where, string[] Ignore, string? DateOrder, string? Outgoing, bool ByPosition)
+    string[] Columns, string[] Where, string[] Ignore, string? DateOrder, string? Outgoing, bool ByPosition,
+    bool ShortensMemos = false)
 {
     public static ColumnChoices None { get; } = new([], [], [], null, null, false);
 }

@@ -43,7 +43,7 @@ internal sealed record SheetBody(byte[] File, ListOptions Options);
 /// <param name="IsByHand">Whether it stands for a typed deposit, which need not account for other downloads.</param>
 internal sealed record DownloadBody(
     byte[] File, ListOptions Options, RowChoices Choices, int[] Accepted, string? Outgoing, string? ExpectTotal,
-    bool IsByHand = false);
+    bool IsByHand = false, bool ShortensMemos = false);
 
 /// <param name="Line">0 if it is about the whole list.</param>
 internal sealed record LineText(int Line, string Text);
@@ -67,7 +67,8 @@ internal sealed record DownloadRow(
     int Line, string Id, string Payer, string Status, DepositRowDto? Deposit, string? Cells, bool CanAccept);
 
 /// <param name="Amount">Without its sign; null if it cannot be read.</param>
-internal sealed record LeftOutRow(int Line, string? Amount, string Cells);
+/// <param name="IsReturn">Whether it returns a row that is held, so that the two cancel out.</param>
+internal sealed record LeftOutRow(int Line, string? Amount, string Cells, bool IsReturn = false);
 
 /// <summary>The states of a <see cref="DownloadRow"/> that has no deposit.</summary>
 internal static class DownloadStates

@@ -1,3 +1,5 @@
+using Blockchain.Core;
+using Blockchain.Core.Bytes;
 using Blockchain.Host.Http;
 
 namespace Blockchain.Host.Csv;
@@ -35,7 +37,9 @@ internal static class ChosenPayers
         string[] cells = new string[Math.Max(record.Cells.Length, choice is [_, ..] ? header.Party + 1 : 0)];
         for (int column = 0; column < cells.Length; column++)
         {
-            cells[column] = column == header.Party ? choice ?? string.Empty : record[column];
+            cells[column] = column == header.Party ? choice ?? string.Empty
+                : column == header.Memo && header.Options.ShortensMemos ? Shorten(record[column])
+                : record[column];
         }
 
         return record with { Cells = cells, Payer = payer, Choice = choice };
@@ -53,5 +57,10 @@ internal static class ChosenPayers
 
     /// <summary>Interest may have no payer, and a payer's name may read like the label of a total.</summary>
     public static bool AdmitsTotal(ListHeader header, CsvRecord record) => header.Options.Choices is null
-        || (TotalRows.IsLabeled(header, record) && Apply(header, record).Choice is null);
+        || ((TotalRows.IsLabeled(header, record) || TotalRows.IsLabel(record[header.Date].Trim()))
+            && Apply(header, record).Choice is null);
+
+    private static string Shorten(string memo) => Characters.Count(memo) <= Limits.MemoCharacters
+        ? memo
+        : string.Concat(ListHeader.OneLine(memo).EnumerateRunes().Take(Limits.MemoCharacters));
 }

@@ -4,9 +4,6 @@ namespace Blockchain.Host.Csv;
 /// <param name="Choices">The ways to answer it.</param>
 internal sealed record ColumnFinding(string Text, ColumnChoice[] Choices)
 {
-    /// <summary>Of a remark: whether the column's words suggest that some rows are not to be booked.</summary>
-    public bool IsDoubtful { get; init; }
-
     /// <summary>Every answer, because a single example would choose who gets money.</summary>
     public string Advice => string.Join(
         "; ",

@@ -7,6 +7,10 @@ internal sealed record ListDoubt(int Line, string Text)
     /// </summary>
     public int[] Rows { get; init; } = [];
 
+    /// <summary>For the treasurer's page: the line that may return the payment; null for another kind of doubt.
+    /// </summary>
+    public int? Return { get; init; }
+
     /// <summary>Whether <c>client -c</c> at a terminal asks about it too, as it does about a warning.</summary>
     public bool AsksScripts { get; init; }
 

@@ -123,9 +123,12 @@ internal sealed class ListHeader
         {
             if (!IsNamed(column) && !string.IsNullOrWhiteSpace(record[column]))
             {
+                string only = Options.IsFromPage
+                    ? " If it says which rows count, such as credits or debits, choose \"Only\" for it instead."
+                    : string.Empty;
                 return $"the row has more cells than headings: '{FieldText.Excerpt(record[column])}' in column "
                     + $"{column + 1} has no heading. Quote cells that contain the delimiter. If it is a column of its "
-                    + $"own, give it a heading, or {Terms.Ignore(PositionOf(column))}.";
+                    + $"own, give it a heading, or {Terms.Ignore(PositionOf(column))}.{only}";
             }
         }
 

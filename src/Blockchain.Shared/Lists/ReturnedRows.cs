@@ -68,7 +68,7 @@ internal static class ReturnedRows
     {
         string text = $"line {pair.Return.Line} may return this payment, because it pays the same amount to the same "
             + "payer. If so, neither row is booked. If this one is deposited already, the member gives it back.";
-        return new ListDoubt(pair.Payment.Line, text) { Rows = [pair.Payment.Line] };
+        return new ListDoubt(pair.Payment.Line, text) { Rows = [pair.Payment.Line], Return = pair.Return.Line };
     }
 
     private static decimal? Magnitude(string cell) => MemberCells.ValueOf(cell) is { } value ? Math.Abs(value) : null;

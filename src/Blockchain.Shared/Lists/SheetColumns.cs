@@ -65,7 +65,10 @@ internal sealed class SheetColumns
     private string[] ValuesOf(int column)
     {
         string[] values = [.. new ListColumn(Header, _records.Value, column).Values.Take(MaxValues + 1)];
-        return values.Length is > 1 and <= MaxValues ? values : [];
+
+        // The columns of a download are remembered, and the next one may have debits or pending rows.
+        int fewest = Header.Layout == ListLayout.Deposits ? 1 : 2;
+        return values.Length >= fewest && values.Length <= MaxValues ? values : [];
     }
 }
 

@@ -135,10 +135,7 @@ internal sealed class UnusedColumns
         }
         else if (column.Values.Take(MaxGroups + 1).Count() is > 1 and <= MaxGroups || evidence.IsDoubtful)
         {
-            Remarks.Add(new($"{subject} is not used:  {column.Describe()}", ChoicesOf(column, isConflict: false))
-            {
-                IsDoubtful = evidence.IsDoubtful,
-            });
+            Remarks.Add(new($"{subject} is not used:  {column.Describe()}", ChoicesOf(column, isConflict: false)));
         }
     }
 }

@@ -92,7 +92,7 @@ internal static class PreviewRun
                     "columns": ["to=IBAN"], "where": [], "ignore": [], "dateOrder": null, "outgoing": null,
                     "byPosition": false
                 },
-                "choices": { "payers": {}, "lines": {} }, "accepted": [], "expectTotal": null, "reviewed": null
+                "choices": { "payers": {}, "rows": {} }, "accepted": [], "expectTotal": null, "reviewed": null
             }
             """)!;
         body["file"] = Convert.ToBase64String(await File.ReadAllBytesAsync(file, cancel));

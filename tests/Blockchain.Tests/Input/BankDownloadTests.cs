@@ -10,6 +10,7 @@ public sealed class BankDownloadTests
     [Theory]
     [InlineData("OFX", "OFXHEADER:100\nDATA:OFXSGML\n")]
     [InlineData("OFX", "<?xml version=\"1.0\"?>\n<?OFX OFXHEADER=\"200\"?>\n")]
+    [InlineData("PDF", "%PDF-1.7\n")]
     [InlineData("QIF", "\ufeff!Type:Bank\r\nT30.00\r\n")]
     [InlineData("MT940", "{1:F01BANK}{4:\r\n:20:MAY\r\n:25:1234567\r\n")]
     [InlineData("CAMT", "<?xml version=\"1.0\"?><Document xmlns=\"urn:iso:std:iso:20022:tech:xsd:camt.053.001.02\">")]

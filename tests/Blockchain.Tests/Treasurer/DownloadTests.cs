@@ -107,6 +107,38 @@ public sealed class DownloadTests
 
     [Slow]
     [Fact]
+    public async Task A_long_memo_is_cut_only_if_the_treasurer_says_so_and_that_is_remembered()
+    {
+        await using Desk desk = await Desk.StartAsync();
+        string memo = string.Concat(Enumerable.Repeat("🌱", 70));
+        DownloadRequest request = Desk.Download($"Date,IBAN,Amount,Memo\n2026-05-03,A1,30.00,{memo}and more\n", Payers);
+
+        DownloadAnswer refused = await desk.CheckAsync(request);
+        await desk.CheckAsync(request with { Columns = Desk.Columns with { ShortensMemos = true } });
+        DownloadAnswer cut = await desk.BookAsync(request with { Columns = null });
+
+        Desk.StatesOf(refused).Should().Equal("INVALID");
+        (cut.IsBooked, cut.Review!.Rows[0].Deposit!.Memo).Should().Be((true, memo));
+    }
+
+    [Slow]
+    [Fact]
+    public async Task The_advice_about_a_column_without_a_heading_leaves_its_debits_out()
+    {
+        await using Desk desk = await Desk.StartAsync();
+        DownloadRequest request = Desk.Download($"{Headings}2026-05-03,A1,13.00,H\n2026-05-04,A1,9.00,S\n", Payers);
+
+        DownloadAnswer asked = await desk.CheckAsync(request);
+        DownloadAnswer booked = await desk.BookAsync(request with { Columns = Desk.Columns with { Where = ["#4=H"] } });
+
+        asked.Review!.Findings.Errors[0].Text.Should().Contain("choose \"Only\"");
+        asked.Sheet.Columns[3].Values.Should().Equal("H", "S");
+        booked.Review!.LeftOut.Select(row => row.Amount).Should().Equal("9.00");
+        (await desk.Site.BalancesAsync()).Should().Be("club 0.00, ann 13.00, bob 0.00");
+    }
+
+    [Slow]
+    [Fact]
     public async Task An_unused_column_that_may_mean_money_out_needs_a_confirmation()
     {
         await using Desk desk = await Desk.StartAsync();
@@ -151,7 +183,7 @@ public sealed class DownloadTests
 
         Desk.StatesOf(asked).Should().Equal("NEW_PAYER", "NEW_PAYER", "NEW_PAYER", "bob HELD");
         Desk.StatesOf(booked).Should().Equal("club SUCCESS", "DECLINED", "bob SUCCESS", "bob HELD");
-        booked.Review!.LeftOut.Select(row => row.Amount).Should().Equal("9.00");
+        booked.Review!.LeftOut.Select(row => (row.Amount, row.IsReturn)).Should().Equal(("9.00", true));
         (await desk.Site.BalancesAsync()).Should().Be("club 0.12, ann 0.00, bob 7.00");
     }
 
@@ -266,6 +298,7 @@ public sealed class DownloadTests
     [InlineData("\ufeffMemo\tAmount\tIBAN\tDate\n\"a\nb\"\t€7\t ann \t13/5/2026\nTotal\t7\t\t\n")]
     [InlineData("Date,IBAN,Amount\n2026-05-03,ann,30.00\n2026-05-03,bob,30.00\n2026-05-03,bob,30.00\n")]
     [InlineData("Date,IBAN,Amount\n2026-05-03,ann,30.00\n2026-05-05,ann,-30.00\n2026-05-06,bob,1.00\n")]
+    [InlineData("Date,IBAN,Amount\n2026-05-03,ann,30.00\n2026-05-04,,-4.00\nTotal,,26.00\n")]
     public async Task The_page_reads_a_download_as_the_command_does(string csv)
     {
         await using Desk desk = await Desk.StartAsync();
@@ -276,6 +309,7 @@ public sealed class DownloadTests
 
         page.Review!.Rows.Select(row => row.Deposit).OfType<DepositRowDto>().Should().NotBeEmpty()
             .And.BeEquivalentTo(command.Rows, rows => rows.Excluding(row => row.Key).WithStrictOrdering());
+        page.Digest.Should().NotBeNull();
         page.Review.Findings.Warnings.Select(each => $"line {each.Line}: {each.Text}").Should().Equal(command.Warnings);
     }
 

@@ -31,5 +31,8 @@ public sealed record ListOptions(
     /// <summary>Null unless the list comes from the treasurer's page.</summary>
     internal RowChoices? Choices { get; init; }
 
+    /// <summary>Whether the treasurer has chosen to cut memos at their limit.</summary>
+    internal bool ShortensMemos { get; init; }
+
     internal static ListOptions None { get; } = new();
 }

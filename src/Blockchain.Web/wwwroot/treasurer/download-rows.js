@@ -23,8 +23,8 @@ const NOT_A_DEPOSIT = "(none)";
 
 /** In the order in which rows without findings are shown. @type {Record<string, string>} */
 const STATUSES = {
-    INVALID: "with an error", READY: "ready", SUCCESS: "deposited", HELD: "held", TOTAL: "read as a total",
-    DECLINED: "left out", DEPOSITED_BEFORE: "deposited before",
+    INVALID: "with an error", DECLINED: "left out", READY: "ready", SUCCESS: "deposited", HELD: "held",
+    TOTAL: "read as a total", DEPOSITED_BEFORE: "deposited before",
 };
 
 /** @param {Books} books @returns {HTMLSelectElement} */
@@ -45,22 +45,27 @@ export function tally(rows) {
 /** Asks once for each payer, and for each row that has none.
  * @param {Books} books @param {Row[]} rows @param {Run} run */
 export function newPayers(books, rows, run) {
-    /** @type {Map<string | number, { row: Row, size: number }>} */
+    /** @type {Map<string | number, Row[]>} */
     const groups = new Map();
     for (const row of rows) {
-        const group = groups.get(row.payer || row.line) ?? { row, size: 0 };
-        groups.set(row.payer || row.line, { ...group, size: group.size + 1 });
+        const group = groups.get(row.payer || row.line) ?? [];
+        group.push(row);
+        groups.set(row.payer || row.line, group);
     }
-    const asked = [...groups.values()].slice(0, MAX_PAYERS).map(group => ({ ...group, select: memberMenu(books) }));
+    const asked = [...groups.values()].slice(0, MAX_PAYERS)
+        .map(group => ({ group, row: group[0], size: group.length, select: memberMenu(books) }));
 
+    // A payer whose rows are left out may bring a deposit next time, and is then asked about again.
     async function save() {
         const answered = asked.filter(({ select }) => select.value);
         if (answered.length === 0) {
             throw new Error("choose a member for each payer.");
         }
+        const lasting = answered.filter(({ row, select }) => row.payer && chosenIn(select));
         await run({
-            payers: answered.filter(({ row }) => row.payer).map(({ row, select }) => [row.payer, chosenIn(select)]),
-            rows: answered.filter(({ row }) => !row.payer).map(({ row, select }) => [row.id, chosenIn(select)]),
+            payers: lasting.map(({ row, select }) => [row.payer, chosenIn(select)]),
+            rows: answered.filter(each => !lasting.includes(each))
+                .flatMap(({ group, select }) => group.map(row => [row.id, chosenIn(select)])),
         });
     }
 
@@ -122,7 +127,7 @@ export function rowList(books, rows, found, decisions, run, line) {
                 h("span", { class: "what" }, deposit ? h("b", {}, nameOf(deposit.name)) : quoted(row.cells ?? ""),
                     deposit?.memo && quoted(deposit.memo),
                     h("span", { class: "soft" }, origin),
-                    h("span", { class: ["HELD", "INVALID"].includes(row.status) ? "warn" : "soft" }, state)),
+                    h("span", { class: ["HELD", "INVALID", "DECLINED"].includes(row.status) ? "warn" : "soft" }, state)),
                 deposit && h("b", { class: "sum" }, amount(deposit.amount))),
             found.beside(row.line), row.canAccept && acceptButton(row, decisions, run),
             changer(books, row, decisions, run),

@@ -16,12 +16,12 @@ import { questionsOf, sheetForm } from "./sheet.js";
  *
  * @typedef {object} Decisions What the treasurer has said about one file.
  * @property {Set<number>} accepted The held rows to deposit anyway.
- * @property {Set<number>} settled The outgoing rows that need no withdrawal.
+ * @property {Map<number, boolean>} settled Whether an outgoing row needs no withdrawal.
  * @property {string} realMoney
  *
  * @typedef {object} Step
  * @property {[string, string][]} [payers] Those to remember, each with its member.
- * @property {[string, string][]} [rows] The same for single rows, by their IDs.
+ * @property {string[][]} [rows] The same for single rows, by their IDs.
  * @property {string | null} [reviewed] The digest to confirm.
  * @property {string | null} [expectTotal]
  * @property {number} [line] The row to return to.
@@ -34,7 +34,7 @@ const FINAL = "You cannot take a deposit back; only the member or their guardian
 const RETRY = "Check the same file again. It shows what is deposited, and no row is deposited twice.";
 
 /** @returns {Decisions} */
-const undecided = () => ({ accepted: new Set(), settled: new Set(), realMoney: "" });
+const undecided = () => ({ accepted: new Set(), settled: new Map(), realMoney: "" });
 
 /** @param {DownloadReview} review @param {string} status */
 const totalOf = ({ rows }, status) =>
@@ -80,8 +80,9 @@ export function downloadScreen(books) {
             isBooked ? note("good", `Deposited ${amount(money(booked))}.`) : wasConfirmed && note("warn",
                 "The books have changed since your review, so this step deposited nothing. Here is how they stand."),
             h("p", {}, tally(review.rows)), found.general, found.remarks,
-            faulty > 0 && hint(`Nothing can be deposited until ${count(faulty, "error is", "errors are")} corrected.`),
-            rowList(books, review.rows, found, decisions, run, line), out.element,
+            faulty > 0 && hint(`Nothing can be deposited until ${count(faulty, "error is", "errors are")} corrected. `
+                + "You can cut long memos under Columns, and leave a row out under Change."),
+            rowList(books, review.rows, found, decisions, run, line), out.payouts, faulty === 0 && out.comparison,
             digest && form([acknowledgment(review.findings), hint(FINAL)], `Deposit ${amount(money(ready))}`, confirm),
             !digest && !isBooked && faulty === 0 && hint("There is nothing to deposit."),
         ];
@@ -96,7 +97,9 @@ export function downloadScreen(books) {
             ? ["What do the columns mean?", askAboutColumns(questions)]
             : unknown.length > 0 ? ["Who paid?", newPayers(books, unknown, run)]
             : [answer.isBooked ? "Result" : "Review", describe(answer, review, wasConfirmed, line)];
-        chooser.offer(sheet, questions.length > 0 || (unknown.length > 0 && sheet.choices.columns.length === 0));
+        const isDoubtful = review?.findings.warnings.some(each => each.line === 0) ?? false;
+        const isGuessed = unknown.length > 0 && sheet.choices.columns.length === 0;
+        chooser.offer(sheet, questions.length > 0 || isDoubtful || isGuessed);
         const heading = h("h2", { tabindex: -1 }, title);
         result.replaceChildren(h("div", { class: "stack" }, heading, content));
         (result.querySelector(`[data-line="${line}"]`) ?? heading).focus();

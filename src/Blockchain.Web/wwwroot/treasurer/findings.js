@@ -59,7 +59,7 @@ export function sortFindings({ errors, warnings, notes }, rows) {
     const [wrong, doubtful, other] = [place(errors, "bad"), place(warnings, "warn"), place(notes, "plain")];
     const tones = (/** @type {number} */ line) => byLine.get(line)?.map(each => each.tone) ?? [];
     return {
-        general: [points("bad", "Correct this, and check the file again.", wrong),
+        general: [points("bad", "Correct this first.", wrong),
             points("warn", "Is this what you meant?", doubtful)],
         remarks: other.length > 0 && h("details", {}, h("summary", {}, "How the file was read"),
             h("ul", { class: "points" }, other.map(text => h("li", {}, capital(text))))),

@@ -62,7 +62,7 @@ function describe({ rows, findings }, { digest, isBooked }, confirm) {
 }
 
 /** @param {() => Promise<object>} request The file and its columns.
- * @param {(sheet: import("./types.js").Sheet, needsAnswer: boolean) => void} [offer] */
+ * @param {(sheet: import("./types.js").Sheet, needsAnswer: boolean) => void} [offer] Absent for a typed member. */
 export function importer(request, offer) {
     const [progress, result] = [h("div", { class: "stack" }), h("div", { class: "stack" })];
     let version = 0;
@@ -78,7 +78,10 @@ export function importer(request, offer) {
         }
         const { sheet, review } = answer;
         const questions = questionsOf(sheet, review?.findings, ROLES);
-        offer?.(sheet, questions.length > 0);
+        offer?.(sheet, questions.length > 0 || Boolean(review?.findings.warnings.some(each => each.line === 0)));
+        for (const error of offer ? [] : review?.findings.errors ?? []) {
+            error.line = 0;
+        }
         const heading = h("h2", { tabindex: -1 }, answer.isBooked ? "Result" : "Review");
         result.replaceChildren(h("div", { class: "stack" }, heading, !review || questions.length > 0
             ? askAboutColumns(questions) : describe(review, answer, () => run(answer.digest))));

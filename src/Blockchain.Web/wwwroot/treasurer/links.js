@@ -37,7 +37,8 @@ export function personalLink(account) {
 
     place.append(action("Show the link", async () => present(await call("link", { account }), false)));
     return section("Personal link",
-        hint("Send it privately, and do not open it yourself: whoever accepts it owns the account."), place);
+        hint("Send it privately: whoever accepts it owns the account. Open only the link of the group's own account "
+            + "yourself."), place);
 }
 
 /** @param {import("./types.js").Books} books */

@@ -19,7 +19,8 @@ function parse(typed) {
 /** @param {bigint} excess */
 const verdict = excess => excess === 0n ? note("good", "The books agree with the real money.")
     : note("bad", `The books have ${excess > 0n ? `${shown(excess)} too much` : `${shown(-excess)} too little`}. Look `
-        + "for a wrongly held or repeated row, cash that is not entered, or money out that is marked wrongly.");
+        + "for a row that is wrongly held, repeated or left out, cash that is not entered, money out that is marked "
+        + "wrongly, or an earlier payout that is not withdrawn.");
 
 /**
  * @param {import("./types.js").Books} books @param {import("./types.js").DownloadReview} review
@@ -28,8 +29,9 @@ const verdict = excess => excess === 0n ? note("good", "The books agree with the
 export function moneyOut({ site }, { leftOut }, balances, decisions) {
     const real = input({ class: "short", value: decisions.realMoney });
     const comparison = h("div", { class: "stack", role: "status" });
-    const owing = () =>
-        sum(leftOut.filter(row => !decisions.settled.has(row.line)).map(row => cents(row.amount ?? "0")));
+    /** @param {import("./types.js").LeftOutRow} row */
+    const isSettled = row => decisions.settled.get(row.line) ?? row.isReturn;
+    const owing = () => sum(leftOut.filter(row => !isSettled(row)).map(row => cents(row.amount ?? "0")));
 
     function compare() {
         decisions.realMoney = real.value;
@@ -49,10 +51,11 @@ export function moneyOut({ site }, { leftOut }, balances, decisions) {
     }
 
     /** @param {import("./types.js").LeftOutRow} row */
-    function render({ line, amount: size, cells }) {
-        const box = input({ type: "checkbox", checked: decisions.settled.has(line) });
+    function render(row) {
+        const { line, amount: size, cells } = row;
+        const box = input({ type: "checkbox", checked: isSettled(row) });
         box.addEventListener("change", () => {
-            decisions.settled[box.checked ? "add" : "delete"](line);
+            decisions.settled.set(line, box.checked);
             compare();
         });
         return [
@@ -66,17 +69,15 @@ export function moneyOut({ site }, { leftOut }, balances, decisions) {
     real.addEventListener("input", compare);
     compare();
     return {
-        element: [
-            leftOut.length > 0 && section("Money out, and other rows that are not deposits",
-                h("p", {}, "Nothing here is booked on this page. Enter each payout with ",
-                    accountPage(site, "withdraw", "Withdraw"), " on the group's account page. If the bank has returned "
-                    + "a payment that is deposited, its member gives that deposit back instead."),
-                hint("Check the box of a row that needs neither: a payout that its member has withdrawn, the return of "
-                    + "a held row, cash taken from the bank, or a payment that is still pending."),
-                paged(leftOut, render)),
-            section("Compare with the real money", field("Real money (optional)", real,
-                "The bank balance at the end of this download, plus the group's cash."), comparison),
-        ],
+        payouts: leftOut.length > 0 && section("Money out, and other rows that are not deposits",
+            h("p", {}, "Nothing here is booked on this page. Enter each payout with ",
+                accountPage(site, "withdraw", "Withdraw"), " on the group's account page. If the bank has returned a "
+                + "payment that is deposited, its member gives that deposit back instead."),
+            hint("Check the box of a row that needs neither: a payout that its member has withdrawn, cash taken from "
+                + "the bank, or a payment that is still pending."),
+            paged(leftOut, render)),
+        comparison: section("Compare with the real money", field("Real money (optional)", real,
+            "The bank balance at the end of this download, plus the group's cash."), comparison),
 
         /** For the bank to enforce; null if the treasurer gave no real money. */
         expectedTotal() {

@@ -13,6 +13,7 @@ export async function withProgress(place, work) {
         h("p", {}, total ? `Deposited ${done.toLocaleString()} of ${total.toLocaleString()} rows` : "Working…"));
     let isDone = false;
     draw({ done: 0, total: 0 });
+    place.classList.add("working");
 
     // The work itself shows any failure.
     const timer = setInterval(() => get("/page/progress").then(now => isDone || draw(now), () => {}), POLL_MS);
@@ -21,6 +22,7 @@ export async function withProgress(place, work) {
     } finally {
         isDone = true;
         clearInterval(timer);
+        place.classList.remove("working");
         show(place);
     }
 }

@@ -1,7 +1,7 @@
 // Choosing a CSV file, and saying what its columns mean.
 import { h } from "../dom.js";
 import { menu } from "../member/columns.js";
-import { field, form, input } from "../member/parts.js";
+import { field, form, hint, input } from "../member/parts.js";
 
 /**
  * @typedef {import("./types.js").Sheet} Sheet
@@ -9,6 +9,8 @@ import { field, form, input } from "../member/parts.js";
  */
 
 const MAX_BYTES = 16 << 20;
+const FILTERS = "\"Only\" keeps the rows with that value. Use it for a column that tells credits from debits, or booked "
+    + "payments from pending ones. \"Does not matter\" uses every row, whatever that column says.";
 const DATE_ORDERS = {
     "": "As the dates show", "dmy": "Day, month, year", "mdy": "Month, day, year", "ymd": "Year, month, day",
 };
@@ -47,6 +49,7 @@ function columnMenus({ columns, choices }, roles) {
     const menus = columns.map(column => menuOf(column, choices, roles));
     const order = h("select", {}, Object.entries(DATE_ORDERS).map(([value, text]) => h("option", { value }, text)));
     order.value = choices.dateOrder ?? "";
+    const shorten = input({ type: "checkbox", checked: choices.shortensMemos });
     for (const select of menus) {
         select.addEventListener("change", () => menus
             .filter(other => other !== select && roleIn(other) !== null && roleIn(other) === roleIn(select))
@@ -60,16 +63,17 @@ function columnMenus({ columns, choices }, roles) {
     const isOutgoing = (/** @type {string} */ value) => value.startsWith("outgoing=");
     return {
         /** @type {HTMLDetailsElement} */
-        element: h("details", {}, h("summary", {}, "Columns"), h("div", { class: "stack" },
+        element: h("details", {}, h("summary", {}, "Columns"), h("div", { class: "stack" }, hint(FILTERS),
             h("div", { class: "figures" }, columns.map((column, at) => field(column.label, menus[at]))),
-            "date" in roles && field("Order of dates", order))),
+            "date" in roles && field("Order of dates", order),
+            "memo" in roles && h("label", { class: "check" }, shorten, "Cut long memos at 70 characters"))),
 
         /** @returns {ColumnChoices} */
         choices: () => ({
             columns: valuesOf("column").filter(value => !isOutgoing(value)),
             outgoing: valuesOf("column").find(isOutgoing)?.slice("outgoing=".length) ?? null,
             where: valuesOf("where"), ignore: valuesOf("ignore"), dateOrder: order.value || null,
-            byPosition: choices.byPosition,
+            byPosition: choices.byPosition, shortensMemos: shorten.checked,
         }),
     };
 }
@@ -100,6 +104,7 @@ export function sheetForm(roles, help, check, onChange) {
             byPosition.checked &&= target !== file;
             columns.replaceChildren();
         }
+        element.querySelector("[role=alert]")?.replaceChildren();
         onChange(target === file);
     });
     return {
@@ -122,7 +127,7 @@ export function sheetForm(roles, help, check, onChange) {
                 byPosition.checked = sheet.choices.byPosition;
                 columns.replaceChildren(menus.element);
             }
-            menus.element.open ||= needsAnswer;
+            menus.element.open = needsAnswer;
         },
     };
 }

@@ -12,7 +12,7 @@
  * @typedef {{ booking: { name: string, balance: string, block: number | null, clockWarning: string | null,
  *     note?: string }, doubts: string[], isDone: boolean }} OrderAnswer
  * @typedef {{ columns: string[], where: string[], ignore: string[], dateOrder: string | null, outgoing: string | null,
- *     byPosition: boolean }} ColumnChoices
+ *     byPosition: boolean, shortensMemos?: boolean }} ColumnChoices
  * @typedef {{ heading: string, label: string, role: string | null, values: string[] }} Column
  * @typedef {{ columns: Column[], choices: ColumnChoices, missing: string[], error: string | null }} Sheet
  * @typedef {{ line: number, text: string }} LineText
@@ -20,7 +20,7 @@
  * @typedef {{ name: string, amount: string, memo: string, date: string | null }} Deposit
  * @typedef {{ line: number, id: string, payer: string, status: string, deposit: Deposit | null,
  *     cells: string | null, canAccept: boolean }} DownloadRow
- * @typedef {{ line: number, amount: string | null, cells: string }} LeftOutRow
+ * @typedef {{ line: number, amount: string | null, cells: string, isReturn: boolean }} LeftOutRow
  * @typedef {{ findings: Findings, rows: DownloadRow[], leftOut: LeftOutRow[], balances: string }} DownloadReview
  * @typedef {{ sheet: Sheet, review: DownloadReview | null, digest: string | null, isBooked: boolean }} DownloadAnswer
  * @typedef {{ line: number, name: string, displayName: string, balance: string, creditLimit: string, threshold: number,
