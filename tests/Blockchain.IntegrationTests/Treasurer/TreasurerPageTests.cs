@@ -39,7 +39,7 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
     {
         await StartAsync();
         await _page.ReviewDepositAsync("ann", "20,00", "2026-05-20", Markup);
-        await LoseReplyAsync("deposit", () => Button("Confirm").DblClickAsync());
+        await LoseReplyAsync("deposit", Button("Confirm"));
         await RestartAsync();
         await _page.PressAsync("See what happened");
         await _page.OnAsync("Deposited");
@@ -50,7 +50,7 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
         IPage firstTab = _page.Page;
         await _page.OpenAsync(_page.Origin);
         await _page.CheckDownloadAsync(Download);
-        await LoseReplyAsync("download", () => Button("Deposit 1").DblClickAsync());
+        await LoseReplyAsync("download", Button("Deposit 1"));
         await firstTab.GetByRole(AriaRole.Button, new() { Name = "Deposit 1" }).ClickAsync();
         await firstTab.GetByText("this step deposited nothing").WaitForAsync();
         await _page.Page.ReloadAsync();
@@ -155,8 +155,10 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
         await Button("Deposit 1").WaitForAsync();
     }
 
-    private async Task LoseReplyAsync(string route, Func<Task> press)
+    private async Task LoseReplyAsync(string route, ILocator button)
     {
+        // The review uses the same route.
+        await button.WaitForAsync();
         await _page.Page.RouteAsync(
             $"**/page/{route}",
             async request =>
@@ -165,7 +167,7 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
                 await request.AbortAsync();
             },
             new() { Times = 1 });
-        await press();
+        await button.DblClickAsync();
         await _page.SeeAsync("may or may not be done");
     }
 }
