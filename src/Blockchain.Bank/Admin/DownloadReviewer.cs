@@ -48,7 +48,10 @@ internal static class DownloadReviewer
 
         ListFindings findings = PageFindings.Of(
             plan.Findings.Errors.Where(error => !unchosen.Contains(error.Line)),
-            [.. plan.Findings.Warnings, .. plan.List.Warnings, .. plan.Findings.Doubts.Select(each => each.Message)],
+            [
+                .. plan.Findings.Warnings, .. plan.List.Warnings, .. plan.Findings.Doubts.Select(each => each.Message),
+                .. WarnOfFiltered(source),
+            ],
             [.. plan.Holds.Select(doubt => doubt.Message), .. plan.Reversals, .. plan.Remarks],
             plan.List.Notes, plan.List.Columns, locksOut: plan.Objection is not null);
         return new DownloadReview(findings, rows, DescribeLeftOut(plan, body.Outgoing), $"{plan.Balances}");
@@ -83,24 +86,37 @@ internal static class DownloadReviewer
         }
 
         DownloadRow Unbooked(CsvRecord record, string status) => new(
-            record.Line, record.Id, record.Payer ?? ListHeader.OneLine(record[source.Header.Party]), status,
-            Deposit: null, CellsOf(source.Header, record), CanAccept: false);
+            record.Line, source.Reader.IsDamaged(record) ? null : record.Id,
+            record.Payer ?? ListHeader.OneLine(record[source.Header.Party]), status, Deposit: null,
+            CellsOf(source.Header, record), CanAccept: false);
     }
 
     private static LeftOutRow[] DescribeLeftOut(DepositPlan plan, string? outgoing)
     {
         ListSource source = plan.List.Source!;
         ListHeader header = source.Header;
-        HashSet<int> held = [.. plan.Rows.Where(row => row.Status == RowStates.Held).Select(row => row.Line)];
-        HashSet<int?> returns = [.. plan.Holds.Where(doubt => held.Contains(doubt.Line)).Select(doubt => doubt.Return)];
         int column = header.Named.FirstOrDefault(each => header.ReferenceTo(each) == outgoing, -1);
+        HashSet<int> held = [.. plan.Rows.Where(row => row.Status == RowStates.Held).Select(row => row.Line)];
+        ILookup<int, ListDoubt> doubts = plan.Holds.SelectMany(doubt => doubt.Rows, (doubt, line) => (doubt, line))
+            .ToLookup(each => each.line, each => each.doubt);
+
+        // With a second doubt, the payment may be deposited already, and must then be given back.
+        HashSet<int?> settled =
+            [.. held.Where(line => doubts[line].Count() == 1).Select(line => doubts[line].First().Return)];
+
+        // Where debits have neither a sign nor a column of their own, only a filter tells them from credits.
+        if (column >= 0 || source.All.Any(record => MemberCells.ValueOf(record[header.Amount]) < 0))
+        {
+            settled.UnionWith(FindFiltered(source).Select(record => (int?)record.Line));
+        }
+
         IEnumerable<int> incoming = source.Transfers.Concat(source.Declined).Select(record => record.Line);
         return
         [
             .. source.All.ExceptBy(incoming, record => record.Line)
                 .Select(record => new LeftOutRow(
                     record.Line, AmountOf(record[header.Amount]) ?? AmountOf(record[column]), CellsOf(header, record),
-                    returns.Contains(record.Line))),
+                    settled.Contains(record.Line))),
         ];
 
         static string? AmountOf(string cell) =>
@@ -108,6 +124,15 @@ internal static class DownloadReviewer
                 ? $"{new Money(Math.Abs(amount.Minor))}"
                 : null;
     }
+
+    /// <summary>The rows with a positive amount that a filter leaves out.</summary>
+    private static IEnumerable<CsvRecord> FindFiltered(ListSource source) => source.All.Where(
+        record => source.Header.AmountOf(record).Value > 0 && !RowFilter.Matches(source.Header, record));
+
+    // A filter is remembered, and a later download may have credits with another value.
+    private static IEnumerable<(int Line, string Text)> WarnOfFiltered(ListSource source) =>
+        RowFilter.Note("Check under Money out that \"Only\" leaves no deposit out. See lines", FindFiltered(source))
+            is { } text ? [(0, text)] : [];
 
     private static string CellsOf(ListHeader header, CsvRecord record)
     {

@@ -58,17 +58,17 @@ internal sealed record ListFindings(string[] Conflicts, LineText[] Errors, LineT
 /// <param name="Balances">Their sum before the download is booked.</param>
 internal sealed record DownloadReview(ListFindings Findings, DownloadRow[] Rows, LeftOutRow[] LeftOut, string Balances);
 
-/// <param name="Id">For <see cref="RowChoices.Rows"/>.</param>
+/// <param name="Id">For <see cref="RowChoices.Rows"/>; null for a damaged row, which must be corrected.</param>
 /// <param name="Status">One of <see cref="RowStates"/> or <see cref="DownloadStates"/>.</param>
 /// <param name="Deposit">Null unless the row is valid and has an account.</param>
 /// <param name="Cells">The row's text, if it has no deposit.</param>
 /// <param name="CanAccept">Whether the treasurer may book it despite a doubt.</param>
 internal sealed record DownloadRow(
-    int Line, string Id, string Payer, string Status, DepositRowDto? Deposit, string? Cells, bool CanAccept);
+    int Line, string? Id, string Payer, string Status, DepositRowDto? Deposit, string? Cells, bool CanAccept);
 
 /// <param name="Amount">Without its sign; null if it cannot be read.</param>
-/// <param name="IsReturn">Whether it returns a row that is held, so that the two cancel out.</param>
-internal sealed record LeftOutRow(int Line, string? Amount, string Cells, bool IsReturn = false);
+/// <param name="IsSettled">Whether it is known not to be a payout: it is a credit, or cancels out a held row.</param>
+internal sealed record LeftOutRow(int Line, string? Amount, string Cells, bool IsSettled = false);
 
 /// <summary>The states of a <see cref="DownloadRow"/> that has no deposit.</summary>
 internal static class DownloadStates

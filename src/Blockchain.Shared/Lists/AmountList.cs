@@ -171,7 +171,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         string text, ListHeader header)
     {
         List<CsvRecord> titles = [], transfers = [], totals = [];
-        foreach (CsvRecord record in ChosenPayers.Identify(header, CsvRecords.Read(text, header.Delimiter)))
+        foreach (CsvRecord record in RowIds.Assign(header, CsvRecords.Read(text, header.Delimiter)))
         {
             if (record.Line > header.Record.Line)
             {

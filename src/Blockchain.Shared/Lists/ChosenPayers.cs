@@ -1,5 +1,3 @@
-using Blockchain.Core;
-using Blockchain.Core.Bytes;
 using Blockchain.Host.Http;
 
 namespace Blockchain.Host.Csv;
@@ -8,22 +6,6 @@ namespace Blockchain.Host.Csv;
 /// treasurer had typed that column.</summary>
 internal static class ChosenPayers
 {
-    /// <summary>Gives each row an ID from its payer, date and amount, and its place among the rows that share them. So
-    /// a choice for one row also holds in an overlapping download.</summary>
-    public static IEnumerable<CsvRecord> Identify(ListHeader header, IEnumerable<CsvRecord> records)
-    {
-        Dictionary<string, int> counts = [];
-        return header.Options.Choices is null ? records : records.Select(WithId);
-
-        CsvRecord WithId(CsvRecord record)
-        {
-            string[] cells = [record[header.Party], record[header.Date], record[header.Amount]];
-            string facts = string.Join('\n', cells.Select(ListHeader.OneLine));
-            counts[facts] = counts.GetValueOrDefault(facts) + 1;
-            return record with { Id = $"{facts}\n{counts[facts]}" };
-        }
-    }
-
     /// <summary>A payer without a choice names no account, even if an account has the same name.</summary>
     public static CsvRecord Apply(ListHeader header, CsvRecord record)
     {
@@ -37,9 +19,7 @@ internal static class ChosenPayers
         string[] cells = new string[Math.Max(record.Cells.Length, choice is [_, ..] ? header.Party + 1 : 0)];
         for (int column = 0; column < cells.Length; column++)
         {
-            cells[column] = column == header.Party ? choice ?? string.Empty
-                : column == header.Memo && header.Options.ShortensMemos ? Shorten(record[column])
-                : record[column];
+            cells[column] = column == header.Party ? choice ?? string.Empty : record[column];
         }
 
         return record with { Cells = cells, Payer = payer, Choice = choice };
@@ -59,8 +39,4 @@ internal static class ChosenPayers
     public static bool AdmitsTotal(ListHeader header, CsvRecord record) => header.Options.Choices is null
         || ((TotalRows.IsLabeled(header, record) || TotalRows.IsLabel(record[header.Date].Trim()))
             && Apply(header, record).Choice is null);
-
-    private static string Shorten(string memo) => Characters.Count(memo) <= Limits.MemoCharacters
-        ? memo
-        : string.Concat(ListHeader.OneLine(memo).EnumerateRunes().Take(Limits.MemoCharacters));
 }

@@ -71,6 +71,9 @@ internal static class RowFilter
         group row by HasSign(header, row) ? ListSyntax.Where : ListSyntax.Sign into rows
         select $"left out by {rows.Key}:  {ListColumn.Sum(header, [.. rows])}";
 
+    public static bool Matches(ListHeader header, CsvRecord record) => HasSign(header, record)
+        && header.Conditions.All(values => values.Contains(ListHeader.Fold(record[values.Key])));
+
     public static string Count(int rows) => rows == 1 ? "1 row" : $"{rows} rows";
 
     /// <summary>A note that lists the lines of some records; null for none.</summary>
@@ -101,9 +104,6 @@ internal static class RowFilter
         static string Caseless(string folded) =>
             folded.Replace("i\u0307", "i").Replace('ı', 'i').Replace('ς', 'σ').Replace("ß", "ss");
     }
-
-    private static bool Matches(ListHeader header, CsvRecord record) => HasSign(header, record)
-        && header.Conditions.All(values => values.Contains(ListHeader.Fold(record[values.Key])));
 
     // A row whose amount cannot be read is kept for its error.
     private static bool HasSign(ListHeader header, CsvRecord record) => header.Sign == 0

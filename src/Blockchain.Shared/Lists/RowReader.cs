@@ -1,5 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Blockchain.Core;
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Terminal;
 
@@ -42,9 +44,12 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
 
         string party = record[header.Party].Trim();
         string key = _keys.GetValueOrDefault(record.Line) ?? record[header.Key];
-        string memo = Breaks().IsMatch(record[header.Memo])
+        string whole = Breaks().IsMatch(record[header.Memo])
             ? string.Join(' ', Breaks().Split(record[header.Memo]).Select(part => part.Trim(' ')).Where(p => p != ""))
             : record[header.Memo];
+        string memo = header.Options.ShortensMemos && Characters.Count(whole) > Limits.MemoCharacters
+            ? string.Concat(whole.EnumerateRunes().Take(Limits.MemoCharacters))
+            : whole;
         string? dateError = CellDate.Parse(record[header.Date], _dates, out DateOnly? date);
         if ((CheckFields(record, memo, out Money money) ?? dateError) is { } invalid)
         {
@@ -72,7 +77,7 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
             DisplayName = displayed is null ? null : party,
         };
         (string? numberWarning, string? doubt) = CheckNumber(record, party);
-        string? warning = Join(splitWarning ?? keyWarning, Join(CheckMemo(record, memo), numberWarning));
+        string? warning = Join(splitWarning ?? keyWarning, Join(CheckMemo(record, whole), numberWarning));
         return new ListRow(record.Line, entry, splitError ?? keyError, warning) { Doubt = doubt };
     }
 

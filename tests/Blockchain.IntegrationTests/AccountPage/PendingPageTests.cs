@@ -113,6 +113,7 @@ public sealed class PendingPageTests(Chromium browser)
         await maria.SeeAsync("Overview holds 2 rows of this list");
         await maria.GoAsync("Overview", "María García");
         await maria.PressAsync("Cancel all");
+        await maria.PressAsync("Cancel 2 payments");
         await maria.SeeAsync("are neither paid nor pending here");
         await maria.CheckOnPhoneAsync("lost-list");
         await CheckListAsync();

@@ -65,12 +65,13 @@ public sealed class DownloadTests
         const string Rows = "2026-05-03,A1,30.00\n2026-05-03,A1,30.00\n2026-05-04,A1,500.00\n2026-05-05,A1,7.00\n"
             + "2026-05-06,A1,-7.00\n";
         DownloadRequest first = Desk.Download(Headings + Rows, Payers);
-        string[] ids = [.. (await desk.CheckAsync(first)).Review!.Rows.Select(row => row.Id)];
+        string[] ids = [.. (await desk.CheckAsync(first)).Review!.Rows.Select(row => row.Id!)];
         RowChoices changes = new([], new() { [ids[1]] = "bob", [ids[2]] = RowChoices.LeftOut, [ids[3]] = "bob" });
 
         DownloadAnswer booked = await desk.BookAsync(first with { Choices = changes });
         await desk.RestartAsync();
-        DownloadAnswer next = await desk.BookAsync(Desk.Download($"{Headings}2026-05-01,A1,1.00\n{Rows}"));
+        string savedAgain = Rows.Replace("2026-05-04,A1,500.00", "04.05.2026,A1,500");
+        DownloadAnswer next = await desk.BookAsync(Desk.Download($"{Headings}2026-05-01,A1,1.00\n{savedAgain}"));
 
         Desk.StatesOf(booked).Should().Equal("ann SUCCESS", "bob SUCCESS", "DECLINED", "bob HELD");
         Desk.StatesOf(next).Should().Equal("ann SUCCESS", "ann HELD", "bob HELD", "DECLINED", "bob HELD");
@@ -107,6 +108,34 @@ public sealed class DownloadTests
 
     [Slow]
     [Fact]
+    public async Task A_credit_that_a_filter_leaves_out_needs_a_confirmation_and_is_no_payout()
+    {
+        await using Desk desk = await Desk.StartAsync();
+        DownloadRequest request = Desk.Download(
+            "Date,IBAN,Amount,Kind\n2026-05-03,A1,1,Transfer\n2026-05-04,B1,2,Standing\n2026-05-05,X,-3,Transfer\n",
+            Payers);
+
+        DownloadAnswer answer =
+            await desk.CheckAsync(request with { Columns = Desk.Columns with { Where = ["Kind=Transfer"] } });
+
+        answer.Review!.Findings.Warnings.Should().ContainSingle().Which.Text.Should().EndWith("See lines: 3");
+        answer.Review.LeftOut.Select(row => row.IsSettled).Should().Equal(true, false);
+    }
+
+    [Slow]
+    [Fact]
+    public async Task The_return_of_a_payment_that_is_deposited_does_not_cancel_out()
+    {
+        await using Desk desk = await Desk.StartAsync();
+        await desk.BookAsync(Desk.Download(May, Payers));
+
+        DownloadAnswer june = await desk.CheckAsync(Desk.Download($"{June}2026-06-04,B1,-45.00\n"));
+
+        june.Review!.LeftOut.Should().ContainSingle().Which.IsSettled.Should().BeFalse();
+    }
+
+    [Slow]
+    [Fact]
     public async Task A_long_memo_is_cut_only_if_the_treasurer_says_so_and_that_is_remembered()
     {
         await using Desk desk = await Desk.StartAsync();
@@ -116,8 +145,11 @@ public sealed class DownloadTests
         DownloadAnswer refused = await desk.CheckAsync(request);
         await desk.CheckAsync(request with { Columns = Desk.Columns with { ShortensMemos = true } });
         DownloadAnswer cut = await desk.BookAsync(request with { Columns = null });
+        DownloadAnswer swallowed = await desk.CheckAsync(
+            Desk.Download($"Date,IBAN,Amount,Memo\n2026-05-04,A1,1,\"{memo}\n2026-05-05,NEW,2.00,\"\n")
+                with { Columns = null });
 
-        Desk.StatesOf(refused).Should().Equal("INVALID");
+        Desk.StatesOf(refused).Concat(Desk.StatesOf(swallowed)).Should().Equal("INVALID", "INVALID");
         (cut.IsBooked, cut.Review!.Rows[0].Deposit!.Memo).Should().Be((true, memo));
     }
 
@@ -177,13 +209,13 @@ public sealed class DownloadTests
         request = request with { Columns = new(["to=IBAN", "amount=Credit"], [], [], null, "Debit", false) };
 
         DownloadAnswer asked = await desk.BookAsync(request);
-        string[] ids = [.. asked.Review!.Rows.Select(row => row.Id)];
+        string[] ids = [.. asked.Review!.Rows.Select(row => row.Id!)];
         RowChoices choices = new(new() { ["ann"] = "bob" }, new() { [ids[0]] = "club", [ids[1]] = RowChoices.LeftOut });
         DownloadAnswer booked = await desk.BookAsync(request with { Choices = choices });
 
         Desk.StatesOf(asked).Should().Equal("NEW_PAYER", "NEW_PAYER", "NEW_PAYER", "bob HELD");
         Desk.StatesOf(booked).Should().Equal("club SUCCESS", "DECLINED", "bob SUCCESS", "bob HELD");
-        booked.Review!.LeftOut.Select(row => (row.Amount, row.IsReturn)).Should().Equal(("9.00", true));
+        booked.Review!.LeftOut.Select(row => (row.Amount, row.IsSettled)).Should().Equal(("9.00", true));
         (await desk.Site.BalancesAsync()).Should().Be("club 0.12, ann 0.00, bob 7.00");
     }
 

@@ -92,11 +92,14 @@ internal static class ListEndpoint
     private static async Task<string?> DescribeHeldAsync(TransferList list, Operation op)
     {
         HashSet<string?> keys =
-            [.. (await op.Queries.UnsettledAsync()).Foreign.Select(each => each.Transfer.PaymentKey)];
+        [
+            .. (await op.Queries.UnsettledAsync()).Foreign.Where(each => each.IsHeld)
+                .Select(each => each.Transfer.PaymentKey),
+        ];
         int count = list.Rows.Count(row => keys.Contains(row.Order?.Key));
         return count == 0
             ? null
-            : $"Overview holds {RowFilter.Count(count)} of this list for review. Choose \"Cancel all\" there, and "
+            : $"Overview holds {RowFilter.Count(count)} of this list for review. Cancel those there, and "
                 + "check this file again, with the same keys or name. Then only what is missing is paid.";
     }
 
@@ -111,7 +114,8 @@ internal static class ListEndpoint
 
         (string verb, string past) = collect ? ("collect", "collected") : ("pay", "paid");
         string doubt = $"You just {past} {lines.Count} of these rows: the same amounts for the same accounts are "
-            + $"pending, or were {past} in the last 24 hours. Confirm only if you want to {verb} them again.";
+            + $"pending or held, or were {past} in the last 24 hours. Confirm only if you want to {verb} them "
+            + "again.";
         return answer with
         {
             Doubts = [doubt, .. answer.Doubts],

@@ -117,7 +117,9 @@ function pending(open, outcome) {
             h("span", { class: "bad" }, heldOutlook(each)),
             each.entry.canCancel && actions(
                 each.canSend && link(`#/review/${each.entry.id}`, "Send"), cancelButton(each.entry, outcome)),
-        ]]), heldCount), heldCount > 1 && action("Cancel all", cancelAllHeld)),
+        ]]), heldCount), heldCount > 1 && h("details", {}, h("summary", {}, "Cancel all"),
+            hint("This cancels every payment above, whether or not it is part of a list."),
+            action(`Cancel ${heldCount} payments`, cancelAllHeld))),
         pendingCount > 0 && section("Pending", hint(outlook(open)), unsettled(
             entries.map(entry => [entry, entry.canCancel ? cancelButton(entry, outcome) : tooLate()]), pendingCount)),
     ];

@@ -20,7 +20,8 @@ export function addScreen({ accounts }) {
     async function request() {
         const names = guardians.selected().map(party => party.name);
         if (accounts.some(account => account.name.toLowerCase() === name.value.trim().toLowerCase())) {
-            throw new Error("an account already has this name. Choose another one for a new member.");
+            throw new Error("this account exists already. If you have just added it, that is done: see Members. Choose "
+                + "another name only for a different person.");
         }
         if (Boolean(collector.value) !== Boolean(allowance.value.trim())) {
             throw new Error("for dues, give both who may collect and how much.");

@@ -79,8 +79,8 @@ export function newPayers(books, rows, run) {
 }
 
 /** Its form is made when it is opened, because a menu of all members for every row would be slow.
- * @param {Books} books @param {Row} row @param {Decisions} decisions @param {Run} run */
-function changer(books, { line, id, payer }, decisions, run) {
+ * @param {Books} books @param {Row} row @param {Row[]} rows @param {Decisions} decisions @param {Run} run */
+function changer(books, { line, id, payer }, rows, decisions, run) {
     const details = h("details", {}, h("summary", { "aria-label": `Change the member of line ${line}` }, "Change"));
     details.addEventListener("toggle", () => {
         const [select, always] = [memberMenu(books), input({ type: "checkbox" })];
@@ -89,7 +89,10 @@ function changer(books, { line, id, payer }, decisions, run) {
         async function change() {
             decisions.accepted.clear();
             const account = chosenIn(select);
-            await run({ payers: always.checked ? [[payer, account]] : [], rows: [[id, account]], line });
+            const changed = rows.filter(row => row.id && (always.checked ? row.payer === payer : row.id === id));
+            await run({
+                payers: always.checked ? [[payer, account]] : [], rows: changed.map(row => [row.id, account]), line,
+            });
         }
 
         details.append(form([field(`Member for line ${line}`, select),
@@ -130,7 +133,7 @@ export function rowList(books, rows, found, decisions, run, line) {
                     h("span", { class: ["HELD", "INVALID", "DECLINED"].includes(row.status) ? "warn" : "soft" }, state)),
                 deposit && h("b", { class: "sum" }, amount(deposit.amount))),
             found.beside(row.line), row.canAccept && acceptButton(row, decisions, run),
-            changer(books, row, decisions, run),
+            row.id && changer(books, row, rows, decisions, run),
         ];
     }
 

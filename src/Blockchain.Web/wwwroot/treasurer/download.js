@@ -21,7 +21,7 @@ import { questionsOf, sheetForm } from "./sheet.js";
  *
  * @typedef {object} Step
  * @property {[string, string][]} [payers] Those to remember, each with its member.
- * @property {string[][]} [rows] The same for single rows, by their IDs.
+ * @property {(string | null)[][]} [rows] The same for single rows, by their IDs.
  * @property {string | null} [reviewed] The digest to confirm.
  * @property {string | null} [expectTotal]
  * @property {number} [line] The row to return to.

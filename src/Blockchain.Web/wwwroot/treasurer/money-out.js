@@ -30,7 +30,7 @@ export function moneyOut({ site }, { leftOut }, balances, decisions) {
     const real = input({ class: "short", value: decisions.realMoney });
     const comparison = h("div", { class: "stack", role: "status" });
     /** @param {import("./types.js").LeftOutRow} row */
-    const isSettled = row => decisions.settled.get(row.line) ?? row.isReturn;
+    const isSettled = row => decisions.settled.get(row.line) ?? row.isSettled;
     const owing = () => sum(leftOut.filter(row => !isSettled(row)).map(row => cents(row.amount ?? "0")));
 
     function compare() {

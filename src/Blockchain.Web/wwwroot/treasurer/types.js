@@ -18,9 +18,9 @@
  * @typedef {{ line: number, text: string }} LineText
  * @typedef {{ conflicts: string[], errors: LineText[], warnings: LineText[], notes: LineText[] }} Findings
  * @typedef {{ name: string, amount: string, memo: string, date: string | null }} Deposit
- * @typedef {{ line: number, id: string, payer: string, status: string, deposit: Deposit | null,
+ * @typedef {{ line: number, id: string | null, payer: string, status: string, deposit: Deposit | null,
  *     cells: string | null, canAccept: boolean }} DownloadRow
- * @typedef {{ line: number, amount: string | null, cells: string, isReturn: boolean }} LeftOutRow
+ * @typedef {{ line: number, amount: string | null, cells: string, isSettled: boolean }} LeftOutRow
  * @typedef {{ findings: Findings, rows: DownloadRow[], leftOut: LeftOutRow[], balances: string }} DownloadReview
  * @typedef {{ sheet: Sheet, review: DownloadReview | null, digest: string | null, isBooked: boolean }} DownloadAnswer
  * @typedef {{ line: number, name: string, displayName: string, balance: string, creditLimit: string, threshold: number,
