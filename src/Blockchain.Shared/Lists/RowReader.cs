@@ -15,9 +15,11 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
     private const string FormatAsText = "Format the key column as text and enter the original keys.";
     private readonly Dictionary<int, string> _splitLines = [];
     private readonly Dictionary<int, string> _keys = DerivedKeys.Assign(header, records, ledger);
-    private readonly DateStyle _dates =
-        CellDate.StyleOf(header.Options.DateOrder, records.Select(record => record[header.Date]))
-            with { IsFromPage = header.Options.IsFromPage };
+    private readonly DateStyle _dates = CellDate.StyleOf(
+        header.Options.DateOrder, records.Select(record => record[header.Date])) with
+    {
+        IsFromPage = header.Options.IsFromPage,
+    };
 
     private readonly bool _expectsNames = ListHeader.Fold(header.Record[header.Party]) != header.Layout.Required[0];
 

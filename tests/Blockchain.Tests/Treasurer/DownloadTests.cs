@@ -145,9 +145,8 @@ public sealed class DownloadTests
         DownloadAnswer refused = await desk.CheckAsync(request);
         await desk.CheckAsync(request with { Columns = Desk.Columns with { ShortensMemos = true } });
         DownloadAnswer cut = await desk.BookAsync(request with { Columns = null });
-        DownloadAnswer swallowed = await desk.CheckAsync(
-            Desk.Download($"Date,IBAN,Amount,Memo\n2026-05-04,A1,1,\"{memo}\n2026-05-05,NEW,2.00,\"\n")
-                with { Columns = null });
+        string strayQuotes = $"Date,IBAN,Amount,Memo\n2026-05-04,A1,1,\"{memo}\n2026-05-05,NEW,2.00,\"\n";
+        DownloadAnswer swallowed = await desk.CheckAsync(Desk.Download(strayQuotes) with { Columns = null });
 
         Desk.StatesOf(refused).Concat(Desk.StatesOf(swallowed)).Should().Equal("INVALID", "INVALID");
         (cut.IsBooked, cut.Review!.Rows[0].Deposit!.Memo).Should().Be((true, memo));
