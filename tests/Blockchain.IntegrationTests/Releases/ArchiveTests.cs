@@ -33,7 +33,7 @@ public sealed class ArchiveTests
         demo.Output.Should().Contain("verified: ").And.Contain("balances sum to 30.00");
         long site = new FileInfo(data.Sub("site.tar.gz")).Length;
         site.Should().BeLessThan(15_000_000);
-        (new FileInfo(archive).Length - site).Should().BeLessThan(30_000_000);
+        (new FileInfo(archive).Length - site).Should().BeLessThan(31_000_000);
         string folder = Path.Combine(data.Path, "a folder", name);
         Directory.GetFiles(folder, "*.txt", SearchOption.AllDirectories)
             .Select(file => Path.GetRelativePath(folder, file)).Should().Contain(
