@@ -11,7 +11,7 @@ public sealed class InputFileTests
     {
         using TempFolder data = new();
         string file = data.Sub("huge.jsonl");
-        await File.WriteAllTextAsync(file, "{\"a\":\"" + new string('x', 17 << 20));
+        await File.WriteAllTextAsync(file, "{\"kind\":\"" + new string('x', 17 << 20));
         await using (FileStream sparse = File.OpenWrite(file))
         {
             sparse.SetLength(300_000_000);

@@ -141,8 +141,10 @@ public sealed class MonthlyStatementTests : IDisposable
     private async Task TieReportToTheBankAsync()
     {
         RunResult report = await ProcessRunner.RunAsync(_data, "report", _bank, "--from", $"{Year}", "--to", $"{Year}");
-        report.Errors.Should()
-            .Be($"note: the report leaves out 120.00 in 3 deposits dated by {Year}-12-31 but booked later.");
+        report.Errors.Split('\n').Should().Equal(
+            $"note: the report leaves out 120.00 in 3 deposits dated by {Year}-12-31 but booked later.",
+            $"note: the report leaves out {Rent}.00 in 1 withdrawal booked in the 35 days after {Year}-12-31. Its "
+                + "total still includes any of that money that was paid out earlier.");
         report.Output.Should().Contain($"= closing {Real - 120 + Rent}.00");
     }
 

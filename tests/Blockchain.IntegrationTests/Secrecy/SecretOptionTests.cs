@@ -20,7 +20,8 @@ public sealed class SecretOptionTests : IDisposable
     private static readonly string[] TakeAddresses = ["--listen", "--bank", "--node", "--to"];
 
     // A subcommand with one of these would serve, wait or start processes, so it is stopped after reading its settings.
-    private static readonly string[] KeepRunning = [.. TakeAddresses, "--port", "--seeds", "--spacing"];
+    private static readonly string[] KeepRunning =
+        [.. TakeAddresses, "--port", "--seeds", "--spacing", "--no-browser"];
 
     private readonly TempFolder _folder = new();
     private readonly string _previous = Environment.CurrentDirectory;
