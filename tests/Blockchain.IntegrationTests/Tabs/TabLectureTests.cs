@@ -170,6 +170,11 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
     {
         Phone[] stage = [_rude, _ben, _ann];
         await Task.WhenAll(stage.Select(phone => phone.Page.GetByLabel("Delay").SelectOptionAsync("Delay 2 s")));
+
+        // The bank has just restarted. A phone enters a race only once the projector has heard from it again.
+        await PressAsync("Class");
+        await Assertions.Expect(Screen.Locator(".lobby li").GetByText("delay 2 s")).ToHaveCountAsync(3);
+        await PressAsync("Close");
         await PressAsync("Race the stage");
         await Task.WhenAll(stage.Select(phone => Button(phone.Page, "Pay now!").ClickAsync()));
         await Assertions.Expect(_ann.Page.Locator(".requests li")).Not.ToHaveCountAsync(0);
