@@ -55,8 +55,8 @@ internal sealed record NearMiss(string Since, string Now, params string[] Steps)
         new NearMiss("0.6.0", "1", Deposit("--key f4 --column to=Household", "Household,amount", "3,4")).Was(
             "0.6.0", "0 ann 4.00", Stop.OwnNumbers.Kind, Stop.OwnNumbers.WrongResult),
         new NearMiss("0.7.0", "1", Deposit("--key f6 --where x=Ödendi --strict", "to,amount,x,date",
-            "ann,1,Ödendi,2020-04-05", "bo,2,ÖDENDİ,2020-04-05")).Was(
-            "0.7.0 0.8.0 0.9.0 0.10.0", "0 ann 1.00", "A `--where` value in Turkish capitals, under `--strict`",
+            "ann,38,Ödendi,2020-04-05", "bo,39,ÖDENDİ,2020-04-05")).Was(
+            "0.7.0 0.8.0 0.9.0 0.10.0", "0 ann 38.00", "A `--where` value in Turkish capitals, under `--strict`",
             "leaves out rows that have the value"),
         new("0.6.0", "0 ann -7.00", "-c collect list.csv --key f5 --where x=a --where x=other\nfrom,amount,x\n"
             + "ann,7,a\nbo,8,b"),
