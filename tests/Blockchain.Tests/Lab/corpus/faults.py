@@ -1,0 +1,263 @@
+"""Mistakes. Each breaks one thing in a lock or a transport. self.limit is the number in FAULT=NUMBER."""
+from locks import Agrawala, Coordinator, Lamport, Lock, Polling, Timestamped
+from transports import Selective
+
+
+# Exclusion
+
+class Pretends(Lock):
+    """Sends nothing, and enters after a number of ticks proportional to its client number."""
+    def send(self, to, kind, **fields):
+        pass
+
+    def may_enter(self):
+        return self.ticks_waited >= self.limit * self.me
+
+
+class SkipsReplies(Lamport):
+    """Enters as soon as it heads its own queue."""
+    def may_enter(self):
+        return self.is_first()
+
+
+class NoTieBreak(Timestamped):
+    """Compares clocks only."""
+    def rank(self, clock, who):
+        return [clock]
+
+
+class ReversedTies(Timestamped):
+    """Lets the higher client number win a tie."""
+    def rank(self, clock, who):
+        return [clock, -who]
+
+
+class ReusesStamp(Timestamped):
+    """Gives every request the timestamp of its first."""
+    def next_stamp(self):
+        return self.stamp or super().next_stamp()
+
+
+class EchoesClock(Agrawala):
+    """Replies with the request's clock instead of its own."""
+    def reply(self, who, stamp):
+        self.send(who, "reply", clock=stamp)
+
+
+class FixedPriority(Coordinator):
+    """Always serves the lowest client number first."""
+    def grant(self):
+        self.queue.sort()
+        super().grant()
+
+
+# Ledger
+
+class EmptyChain(Lock):
+    """Pretends to agree by recording nothing."""
+    def chain(self):
+        return []
+
+
+class OwnBlocks(Lock):
+    """Records only its own transfers."""
+    def on_block(self, message):
+        pass
+
+
+class ArrivalOrder(Lock):
+    """Lists transfers in the order it heard of them."""
+    def chain(self):
+        return [block for _, block in self.blocks]
+
+
+class SortedChain(Lock):
+    """Sorts transfers by their fields, which without clocks is not the order of entry."""
+    def chain(self):
+        return sorted(super().chain())
+
+
+class OmitsAborts(Lock):
+    """Records only successful transfers."""
+    def chain(self):
+        return [block for block in super().chain() if block[-1] == "SUCCESS"]
+
+
+class ReleaseClock(Lock):
+    """Records the clock at which it left instead of its request's."""
+    def publish(self, block):
+        super().publish([self.clock, *block[1:]])
+
+
+# Crash
+
+class IgnoresGone(Lock):
+    """Keeps waiting for a crashed client."""
+    def on_gone(self, event):
+        pass
+
+
+class KeepsDeadRequest(Lamport):
+    """Leaves a crashed client's request in the queue."""
+    def on_gone(self, event):
+        self.others.remove(event["who"])
+
+
+class ClearsQueue(Lamport):
+    """Drops the requests of all other clients when one crashes."""
+    def on_gone(self, event):
+        super().on_gone(event)
+        self.queue.clear()
+
+
+class EntersOnGone(Agrawala):
+    """Assumes that the crashed client was the only one in its way."""
+    def on_gone(self, event):
+        super().on_gone(event)
+        self.missing.clear()
+
+
+# Reorder
+
+class Unsorted(Selective):
+    """Pretends to order messages: numbers them, but takes any higher number as the next."""
+    def drain(self, who):
+        _, self.expected[who] = max(self.early)
+        super().drain(who)
+
+
+class DrainsOne(Selective):
+    """Delivers the message that fills a gap, but not those buffered behind it."""
+    def drain(self, who):
+        if message := self.early.pop((who, self.expected[who]), None):
+            self.expected[who] += 1
+            self.deliver(message)
+
+
+# Loss: taking time as evidence
+
+class EntersAfter(Lock):
+    """Enters anyway after a timeout."""
+    def may_enter(self):
+        return super().may_enter() or self.ticks_waited >= self.limit
+
+
+class MajorityAfter(Agrawala):
+    """Settles for a majority after a timeout."""
+    def may_enter(self):
+        has_majority = 2 * len(self.missing) <= len(self.others)
+        return super().may_enter() or (has_majority and self.ticks_waited >= self.limit)
+
+
+class Lease(Lamport):
+    """Takes the holder's lease as expired after a timeout, and drops its request."""
+    def on_tick(self, event):
+        super().on_tick(event)
+        if self.waiting and not self.is_first() and self.ticks_waited % self.limit == 0:
+            del self.queue[min(self.queue, key=self.queue.get)]
+
+
+class PresumesDead(Selective):
+    """Treats a peer as crashed after too many attempts without an ack."""
+    def flush(self, cause):
+        for (who, _), packet in self.pending.items():
+            if packet.attempts > self.limit and who in self.lock.others:
+                self.lock.handle({"type": "gone", "who": who})
+        super().flush(cause)
+
+
+class SkipsGap(Selective):
+    """Stops waiting for a missing message once a later one has been buffered for too long."""
+    def flush(self, cause):
+        for (who, number), message in sorted(self.early.items()):
+            if self.now - message.setdefault("arrived", self.now) >= self.limit and number > self.expected[who]:
+                self.expected[who] = number
+                self.drain(who)
+        super().flush(cause)
+
+
+class ForgetsSeen(Selective):
+    """Recognizes a duplicate only for some ticks after it delivered the message."""
+    def __init__(self, lock):
+        super().__init__(lock)
+        self.delivered_at = {}
+
+    def deliver(self, message):
+        self.delivered_at[message["from"], message["number"]] = self.now
+        super().deliver(message)
+
+    def on_duplicate(self, message):
+        if self.now - self.delivered_at[message["from"], message["number"]] >= self.limit:
+            self.deliver(message)
+
+
+# Loss: retransmission and duplicates
+
+class Copies(Selective):
+    """Sends several copies at once instead of retransmitting."""
+    def is_due(self, packet, cause):
+        return packet.attempts == 0
+
+    def flush(self, cause):
+        acks = len(self.wire)
+        super().flush(cause)
+        self.wire[acks:] *= self.limit
+
+
+class ResendsForever(Selective):
+    """Has no acks, and periodically repeats everything it ever sent."""
+    def acknowledge(self, who, number):
+        pass
+
+    def is_due(self, packet, cause):
+        return packet.attempts == 0 or (cause == "tick" and self.now % self.limit == 0)
+
+
+class GivesUp(Selective):
+    """Retries a message only so many times."""
+    def is_due(self, packet, cause):
+        return packet.attempts <= self.limit and super().is_due(packet, cause)
+
+
+class Uncapped(Selective):
+    """Doubles a message's timer without bound."""
+    def interval(self, packet):
+        return 2 ** packet.attempts
+
+
+class ReleasesOnce(Selective):
+    """Never retransmits a release."""
+    kind = "release"
+
+    def is_due(self, packet, cause):
+        return packet.attempts == 0 or (packet.message["kind"] != self.kind and super().is_due(packet, cause))
+
+
+class RepliesOnce(ReleasesOnce):
+    """Never retransmits a reply."""
+    kind = "reply"
+
+
+class NoDedup(Selective):
+    """Delivers duplicates."""
+    def on_duplicate(self, message):
+        self.deliver(message)
+
+
+class StaleReplies(Polling):
+    """Counts a reply to an earlier request."""
+    on_reply = Agrawala.on_reply
+
+
+class AcksOnce(Selective):
+    """Does not acknowledge a message again after delivering it."""
+    def acknowledge(self, who, number):
+        if number >= self.expected[who]:
+            super().acknowledge(who, number)
+
+
+class AcksAcks(Selective):
+    """Answers every ack with another, whose number matches no message."""
+    def on_ack(self, who, number):
+        super().on_ack(who, number)
+        self.acknowledge(who, -1)
