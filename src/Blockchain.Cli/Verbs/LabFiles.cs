@@ -15,15 +15,14 @@ internal static class LabFiles
     /// <summary>The trace that <c>ui --open</c> and <c>lab --replay</c> read.</summary>
     public static string Trace(Verdict failure) => string.Concat(Lines(failure).Select(line => line + "\n"));
 
-    /// <summary>The playable page, headed by the traceback or other details if the program broke the interface. A
-    /// program that failed before its first step gets only those details.</summary>
+    /// <summary>The playable page, headed by the explanation, or by the traceback if the program broke the interface.
+    /// A program that failed before its first step gets only that text.</summary>
     public static string Html(Verdict failure)
     {
-        string? fault = failure.FaultDetails is { } text
-            ? $"<section id=\"fault\" class=\"card\"><pre><samp>{WebUtility.HtmlEncode(text)}</samp></pre></section>"
-            : null;
+        string text = WebUtility.HtmlEncode(failure.FaultDetails ?? $"{failure.Summary}\n{failure.Cause}".TrimEnd());
+        string fault = $"<section id=\"fault\" class=\"card\"><pre><samp>{text}</samp></pre></section>";
         return failure.Steps == 0
-            ? $"<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>Program error</title>{fault}</html>\n"
+            ? $"<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>Lab failure</title>{fault}</html>\n"
             : StandalonePage.OfTrace($"Counterexample: {failure.Level.Name}", Lines(failure))
                 .Replace("<main>", $"{fault}<main>", StringComparison.Ordinal);
     }

@@ -311,7 +311,7 @@ internal static class LabGradeVerb
 
     private static string Details(Submission submission, IReadOnlyList<Verdict> verdicts) =>
         string.Concat(Reasons.Of(verdicts).Select(reason => reason.Replace("\n", "\n    "))
-            .Append(Reasons.NotGraded(submission)).OfType<string>()
+            .Append(Reasons.NotGraded(submission)).OfType<string>().Concat(Reasons.Unchecked(verdicts))
             .Concat(submission.NoteLines).Select(text => $"  {text}\n")) is { Length: > 0 } lines
             ? $"\n{submission.Name}\n{lines}"
             : string.Empty;
@@ -321,7 +321,7 @@ internal static class LabGradeVerb
     private static void WriteFeedback(string folder, Submission submission, IReadOnlyList<Verdict> verdicts)
     {
         Verdict? failure = verdicts.FirstOrDefault(verdict => verdict.Steps > 0);
-        Verdict? shown = failure ?? verdicts.FirstOrDefault(verdict => verdict.Broken == Rule.Program);
+        Verdict? shown = failure ?? verdicts.FirstOrDefault(verdict => verdict.Broken is not (null or Rule.Timeout));
         Replace("lab.txt", Grades.Feedback(verdicts) + string.Concat(submission.NoteLines.Select(note => $"{note}\n")));
         Replace("results.json", Grades.Gradescope(verdicts.Select(verdict => verdict with
         {

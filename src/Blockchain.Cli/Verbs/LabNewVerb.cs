@@ -26,7 +26,10 @@ internal static class LabNewVerb
                 string path = Secrets.CheckPath(context.Parsed.GetValue(folder)!);
                 Starter starter = Starter.All.FirstOrDefault(starter => starter.Language == name)
                     ?? throw new CliException(
-                        ExitCode.Usage, $"there is no starter template for '{name}'. Choose from {languages}.");
+                        ExitCode.Usage,
+                        $"there is no starter template for '{name}'. Choose from {languages}. Any other language "
+                            + "works without a template: pass the command that starts your program to --node, and "
+                            + "in 'lab grade', the one that compiles it to --build.");
                 string run = Toolchain.Local.Localize(starter.Run);
                 starter.Write(path, run);
                 Console.Out.WriteLine($"{path} is ready. Read its README.md, implement 'step', then run there:");

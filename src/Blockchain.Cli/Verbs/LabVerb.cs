@@ -97,7 +97,7 @@ internal static class LabVerb
         }
         else
         {
-            Verdict? broken = verdicts.Find(verdict => verdict.Broken == Rule.Program);
+            Verdict? broken = verdicts.Find(verdict => verdict.Broken is not (null or Rule.Timeout));
             if (broken is not null)
             {
                 Write(html, LabFiles.Html(broken));

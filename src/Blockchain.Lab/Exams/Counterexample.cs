@@ -34,9 +34,10 @@ internal sealed record Counterexample(Trial Trial, string Title, ulong? Seed = n
             text.Append($"If your algorithm does not {promise}, run it with --check safety,liveness.\n");
         }
 
+        string cause = text.ToString();
         string? seed = Seed is null ? null : $" (from seed {Seed})";
         string steps = Trial.Steps.Count == 1 ? "1 step" : $"{Trial.Steps.Count} steps";
-        bool isExcerpt = Trial.IsEndless || Trial.Starved is not null;
+        bool isExcerpt = Excerpt.Of(Trial) is not null;
         text.Append(Trial.Steps.Count == 0 ? "\nThis happens in the initial state.\n"
             : isExcerpt ? $"\nThe schedule begins{seed}:\n\n{Diagram.Of(Trial)}"
             : $"\n{Title}{seed}, {steps}:\n\n{Diagram.Of(Trial)}");
@@ -44,6 +45,7 @@ internal sealed record Counterexample(Trial Trial, string Title, ulong? Seed = n
         {
             Broken = Rule,
             Explanation = text.ToString(),
+            Cause = cause,
             Seed = Seed,
             SeedText = seed,
             Schedule = Trial,

@@ -30,7 +30,7 @@ public sealed class Gradebook : IDisposable
         $"{verdicts.Sum(verdict => verdict.Score)}",
         $"{verdicts.Sum(verdict => verdict.Level.Points)}",
         string.Join(' ', Reasons.Of(verdicts).SelectMany(reason => reason.Split('\n', StringSplitOptions.TrimEntries))
-            .Concat(submission.NoteLines)),
+            .Concat(Reasons.Unchecked(verdicts)).Concat(submission.NoteLines)),
         submission.Student,
         submission.Id,
     ]);

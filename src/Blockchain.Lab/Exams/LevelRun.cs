@@ -22,6 +22,7 @@ internal sealed class LevelRun : IDisposable
     private Counterexample? _failure;
     private string? _remark;
     private ulong _seedsDone;
+    private bool _isStallCutShort;
 
     public LevelRun(Func<INode> start, Level level, GradingOptions options, CancellationToken cancel)
     {
@@ -75,14 +76,16 @@ internal sealed class LevelRun : IDisposable
 
     private Verdict Replay(SavedSchedule schedule)
     {
-        (Trial trial, int applied) = schedule.Play(_nodes, _level);
+        (Trial trial, int applied) = schedule.Play(_search);
         if (trial.Breaches.Count > 0)
         {
             return Explain(new Counterexample(trial, "Replayed schedule"));
         }
 
         Confirm(trial);
-        return new Verdict(_level, $"the replayed schedule only ({applied} of {schedule.Length} events still apply)")
+        string summary = $"the replayed schedule only ({applied} of {schedule.Length} events still apply)";
+        string? gap = Unchecked(trial.UnorderedEntries, trial.Entries);
+        return new Verdict(_level, gap is null ? summary : $"{summary}; {gap}")
         {
             Remark = "Run without --replay to search all schedules.",
         };
@@ -112,6 +115,13 @@ internal sealed class LevelRun : IDisposable
             }
         }
 
+        if (_level.HasLoss)
+        {
+            // Both roles, because algorithms favor a client by its number.
+            RunStalls(_options.Clients ?? Search.Few, first: 1);
+            RunStalls(_options.Clients ?? Search.Many, first: _options.Clients ?? Search.Many);
+        }
+
         if (_level.Checks.HasFlag(Checks.Liveness))
         {
             int[] sizes = _options.Clients is { } only ? [only] : [Search.Few, Search.Many, 4, 5];
@@ -123,6 +133,24 @@ internal sealed class LevelRun : IDisposable
 
         return _failure is null ? Pass() : Explain(IsolateCrash(Shrink(_failure)));
     }
+
+    private void RunStalls(int clients, int first)
+    {
+        foreach (var scenario in StallScenario.All.TakeWhile(_ => _failure is not { Trial.IsOver: true }))
+        {
+            _nodes.Forget();
+            Trial trial = _search.Begin(Search.Unlimited(clients));
+            StallScenario.Run(scenario, trial, first);
+            _totals.StalledSchedules++;
+            _isStallCutShort |= trial.IsStallCutShort;
+            if (IsWorse(trial))
+            {
+                _failure = new Counterexample(trial, ShortestFound) { CanShrink = true };
+            }
+        }
+    }
+
+    private bool IsWorse(Trial trial) => trial.IsOver || (trial.Breaches.Count > 0 && _failure is null);
 
     private void RunWorkloads(int clients)
     {
@@ -138,9 +166,9 @@ internal sealed class LevelRun : IDisposable
                     || Excerpt.Of(trial)!.Length < Excerpt.Of(_failure.Trial)!.Length;
                 _failure = isShorter ? new Counterexample(trial, ShortestFound) : _failure;
             }
-            else if (trial.IsOver || (trial.Breaches.Count > 0 && _failure is null))
+            else if (IsWorse(trial))
             {
-                _failure = new Counterexample(trial, ShortestFound) { CanShrink = !trial.IsEndless };
+                _failure = new Counterexample(trial, ShortestFound) { CanShrink = true };
                 if (trial.IsOver)
                 {
                     return;
@@ -160,7 +188,7 @@ internal sealed class LevelRun : IDisposable
             Trial trial = _search.Run(seed, clients);
             _totals.Add(trial);
             _remark ??= trial.Remark;
-            if (trial.IsOver || (trial.Breaches.Count > 0 && _failure is null))
+            if (IsWorse(trial))
             {
                 _failure = new Counterexample(trial, ShortestFound, seed) { CanShrink = true };
             }
@@ -181,7 +209,7 @@ internal sealed class LevelRun : IDisposable
             return found;
         }
 
-        _failure = found with { Trial = _search.Shorten(found.Trial, found.Rule) };
+        _failure = found with { Trial = Shrinker.Shrink(_search, found.Trial, found.Rule) };
         return found.Seed is null ? _failure : found with { Trial = _search.Tighten(_failure.Trial, found.Rule) };
     }
 
@@ -195,7 +223,7 @@ internal sealed class LevelRun : IDisposable
 
         _failure = found;
         _nodes.Restart();
-        (Trial again, _) = SavedSchedule.Of(found.Trial).Play(_nodes, _level);
+        (Trial again, _) = SavedSchedule.Of(found.Trial).Play(_search);
         return again.Breaches.ContainsKey(Rule.Program) ? found with { Trial = again } : found;
     }
 
@@ -225,12 +253,33 @@ internal sealed class LevelRun : IDisposable
         IReadOnlyDictionary<int, double> costs = _totals.MessagesPerEntry;
         string seeds = $" (seeds {_options.FirstSeed}..{_options.LastSeed})";
         string? checks = _level.Checks == Checks.All ? null : $"; checked only {CheckNames.Format(_level.Checks)}";
+        string? gap = Unchecked(_totals.UnorderedEntries, _totals.Entries);
         string summary = $"{(_totals.Complete ? "every schedule" : "some schedules")} of {Scope} "
             + $"({_totals.States:n0} states) and {_totals.Schedules:n0} random schedules of "
             + $"{string.Join('/', costs.Keys)} clients{seeds}; {string.Join('/', costs.Values)} messages per entry "
             + $"(Lamport: {string.Join('/', costs.Keys.Select(clients => 3 * (clients - 1)))}){checks}"
             + (_totals.FairSchedules > 0 ? $"; no starvation in {_totals.FairSchedules} fair schedules" : null)
-            + (_totals.Complete ? null : "; the search was not exhaustive");
-        return new Verdict(_level, summary) { SeedText = seeds, Remark = _remark, Searched = _totals };
+            + (_totals.StalledSchedules > 0 ? $"; outages of up to {Stall.MaxTicks:n0} ticks" : null)
+            + (_totals.Complete ? null : "; the search was not exhaustive")
+            + (gap is null ? null : $"; {gap}");
+        return new Verdict(_level, summary) { SeedText = seeds, Remark = _remark, Searched = _totals, Unchecked = gap };
+    }
+
+    private string? Unchecked(long unordered, long entries)
+    {
+        Checks affected = _level.Checks & (Checks.Order | Checks.Clock);
+        List<string> gaps = [];
+        if (unordered > 0 && affected != 0)
+        {
+            gaps.Add($"{CheckNames.Format(affected).Replace(",", " and ")} could not be checked for {unordered:n0} of "
+                + $"{entries:n0} entries, because no request with a timestamp was recognized before them");
+        }
+
+        if (_isStallCutShort)
+        {
+            gaps.Add("the longest outages could not be checked in full, because the node's backlog keeps growing");
+        }
+
+        return gaps.Count > 0 ? string.Join("; ", gaps) : null;
     }
 }

@@ -23,10 +23,20 @@ public sealed class SearchTotals
     public IReadOnlyDictionary<int, double> MessagesPerEntry => _costs.ToDictionary(
         cost => cost.Key, cost => Math.Round((double)cost.Value.Messages / Math.Max(1, cost.Value.Entries), 1));
 
+    /// <summary>Fixed schedules run with a long outage or a long hold of the lock.</summary>
+    public int StalledSchedules { get; internal set; }
+
+    /// <summary>Entries in the random schedules.</summary>
+    public long Entries => _costs.Values.Sum(cost => cost.Entries);
+
+    /// <summary>Those whose request showed no timestamp, so that their order could not be checked.</summary>
+    public long UnorderedEntries { get; private set; }
+
     internal void Add(Trial trial)
     {
         (long messages, long entries) = _costs.GetValueOrDefault(trial.Count);
         _costs[trial.Count] = (messages + trial.Messages, entries + trial.Entries);
+        UnorderedEntries += trial.UnorderedEntries;
         Schedules++;
     }
 }

@@ -13,7 +13,7 @@ public sealed record Verdict(Level Level, string Summary)
     /// <summary>What led to it, with the shortest schedule; empty when it has passed.</summary>
     public string Explanation { get; init; } = string.Empty;
 
-    /// <summary>How many steps that schedule has, without the repetitions of a starving one; 0 for none.</summary>
+    /// <summary>How many steps that schedule has, without the repetitions of an endless one; 0 for none.</summary>
     public int Steps => Schedule is null ? 0 : Pictures.Excerpt.Of(Schedule)?.Length ?? Schedule.Steps.Count;
 
     /// <summary>The seed that found it; null when it takes none.</summary>
@@ -44,6 +44,12 @@ public sealed record Verdict(Level Level, string Summary)
 
     /// <summary>The failing schedule in a form that can be replayed; null if there is none.</summary>
     public SavedSchedule? Replay => Schedule is null ? null : SavedSchedule.Of(Schedule);
+
+    /// <summary>The explanation without its schedule; null if it has no schedule.</summary>
+    internal string? Cause { get; init; }
+
+    /// <summary>Says which selected property could not be checked in a pass, and why.</summary>
+    internal string? Unchecked { get; init; }
 
     internal Trial? Schedule { get; init; }
 

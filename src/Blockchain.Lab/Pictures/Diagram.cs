@@ -8,14 +8,13 @@ internal static class Diagram
 {
     private const int Gap = 2;
     private const int MostSteps = 60;
-    private const int Beginning = 20;
     private const int MostNote = 48;
 
     /// <summary>Draws it; of a long one the beginning.</summary>
     public static string Of(Trial trial)
     {
         Excerpt? excerpt = Excerpt.Of(trial);
-        IEnumerable<Step> shown = trial.Steps.Take(excerpt?.Length ?? (trial.IsEndless ? Beginning : MostSteps));
+        IEnumerable<Step> shown = trial.Steps.Take(excerpt?.Length ?? MostSteps);
         (int Client, string[] Lines)[] steps = [.. shown.Select(step => (step.Client, Describe(step).ToArray()))];
         int[] widths =
         [
@@ -66,7 +65,7 @@ internal static class Diagram
         }
 
         IEnumerable<string> note = step.Note?.Split('\n').SelectMany(text => Wrap("note: ", text)) ?? [];
-        foreach (string line in note.Concat((step.Life?.Stderr ?? []).SelectMany(text => Wrap("stderr: ", text))))
+        foreach (string line in note.Concat(step.Stderr.SelectMany(text => Wrap("stderr: ", text))))
         {
             yield return line;
         }

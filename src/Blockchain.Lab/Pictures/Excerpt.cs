@@ -2,16 +2,22 @@ using Blockchain.Lab.Schedules;
 
 namespace Blockchain.Lab.Pictures;
 
-/// <summary>The beginning of a starving schedule, which is enough to show how it goes on.</summary>
+/// <summary>The beginning of a starving or endless schedule, which is enough to show how it goes on.</summary>
 /// <param name="Length">The number of steps to show.</param>
 /// <param name="Sequel">A sentence about the remaining steps.</param>
 internal sealed record Excerpt(int Length, string Sequel)
 {
     private const int MinRepeats = 3;
+    private const int EndlessSteps = 20;
 
-    /// <summary>The steps through the first pass of the schedule's cycle; null if no request starves.</summary>
+    /// <summary>The steps through the first pass of the schedule's cycle; null if it has none.</summary>
     public static Excerpt? Of(Trial trial)
     {
+        if (trial.IsEndless && trial.Breaches.ContainsKey(Rule.Progress))
+        {
+            return new Excerpt(trial.SettledFrom + EndlessSteps, "The messages go on like this.");
+        }
+
         if (trial.Starved is not { Wait: { } wait } starved)
         {
             return null;

@@ -71,7 +71,7 @@ internal static class Film
             Epoch = 1,
             IsInside = step.IsInside,
             Queue = step.HasRequest ? [new QueueEntry(step.Token ?? new Token(0, step.Client), [], 0, 0)] : [],
-            Node = new NodeOutput(step.What, step.Note, step.Life?.Answer.FinalStderr ?? step.Life?.Stderr ?? []),
+            Node = new NodeOutput(step.What, step.Note, step.Lives[^1].Answer.FinalStderr ?? step.Stderr),
         };
 
     private static IEnumerable<ClientEvent> Tell(Step step, Token token)

@@ -7,7 +7,14 @@ namespace Blockchain.Lab.Programs;
 /// <summary>A message as a student's program sends it.</summary>
 /// <param name="Clock">Its "clock"; null when it has none.</param>
 /// <param name="Fields">All its other fields, as they stand in what the receiver is given.</param>
-internal sealed record Message(int To, string Kind, long? Clock, string Fields);
+internal sealed record Message(int To, string Kind, long? Clock, string Fields)
+{
+    /// <summary>Its kind, and then its other text fields with their paths, any of which may name the message.</summary>
+    public IReadOnlyList<string> Labels { get; init; } = [];
+
+    /// <summary>Whether another message says the same to the same client.</summary>
+    public bool IsCopyOf(Message? other) => To == other?.To && Fields == other.Fields;
+}
 
 /// <summary>What a program answered to one line.</summary>
 /// <param name="Enter">Whether it says that it is inside.</param>
@@ -120,7 +127,10 @@ internal sealed record Answer(
             message.Remove("to");
             message.Remove("from");
             string fields = string.Concat(Fields(message).Select(field => $",{field}"));
-            return new Message(receiver, kind, hasClock ? clock : null, fields);
+            return new Message(receiver, kind, hasClock ? clock : null, fields)
+            {
+                Labels = [kind, .. TextFields(message, string.Empty).Order(StringComparer.Ordinal)],
+            };
         }
 
         ProgramFaultException Refuse(string why, string? hint = null) =>
@@ -133,6 +143,13 @@ internal sealed record Answer(
         .OrderBy(field => field.Key switch { "kind" => 0, "clock" => 1, _ => 2 })
         .ThenBy(field => field.Key, StringComparer.Ordinal)
         .Select(field => $"{JsonValue.Create(field.Key).ToJsonString()}:{Write(field.Value)}");
+
+    private static IEnumerable<string> TextFields(JsonNode? value, string path) => value switch
+    {
+        JsonObject thing => thing.SelectMany(field => TextFields(field.Value, $"{path}/{field.Key}")),
+        JsonValue text when text.GetValueKind() == JsonValueKind.String && path != "/kind" => [$"{path}={text}"],
+        _ => [],
+    };
 
     private static string Write(JsonNode? value) => value switch
     {

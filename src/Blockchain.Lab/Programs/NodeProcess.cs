@@ -102,8 +102,8 @@ public sealed partial class NodeProcess : INode
         set => _output.Habits = value;
     }
 
-    /// <summary>The debug output that preceded the last response.</summary>
-    internal IReadOnlyList<string> Printed => _output.Printed;
+    /// <summary>The debug output that preceded each response of the last call.</summary>
+    internal List<string[]> Printed { get; } = [];
 
     /// <summary>Whether the caller replaces the process once <see cref="IsInputClosed"/> is true.</summary>
     internal bool IsReplaceable { get; set; }
@@ -118,11 +118,13 @@ public sealed partial class NodeProcess : INode
         // A program that is still writing does not read: what may not fit into a pipe is written meanwhile.
         Task writing = bytes.Length < 4_096 ? Write(bytes) : Task.Run(() => Write(bytes));
         List<string> answers = [];
+        Printed.Clear();
         foreach (string line in lines)
         {
             answers.Add(ReadResponse(IsReplaceable ? writing : null)
                 ?? (IsInputClosed && !_isLate ? _output.Recover() : null)
                 ?? throw Ended(line));
+            Printed.Add([.. _output.Printed]);
         }
 
         writing.GetAwaiter().GetResult();

@@ -6,10 +6,14 @@ namespace Blockchain.Lab.Programs;
 /// </summary>
 internal sealed class Nodes(Func<INode> start) : IDisposable
 {
+    private const int MaxParsedLength = 1 << 21;
+
+    private readonly Dictionary<(string Line, int Client, int Count), Answer> _parsed = [];
     private readonly Dictionary<int, (INode Node, Life? At)> _running = [];
     private readonly Dictionary<string, Life> _births = [];
     private readonly OutputHabits _habits = new();
     private int _lives;
+    private int _parsedLength;
 
     /// <summary>Whether the program has written debug output to standard output.</summary>
     public bool HasPrinted { get; private set; }
@@ -35,6 +39,21 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
     public Life Step(Life life, string input) => life.Next.TryGetValue(input, out Life? next)
         ? next
         : life.Next[input] = Ask(life, input, life.Client, life.Count);
+
+    /// <summary>Gives a client the same line several times in one round trip, and remembers the answers.</summary>
+    public void Prefetch(Life life, string input, int times)
+    {
+        for (; times > 0 && life.Next.TryGetValue(input, out Life? next); times--)
+        {
+            life = next;
+        }
+
+        if (times > 1 && life.Answer.Fault is null)
+        {
+            // A fault is not remembered here: Step finds the line that caused it.
+            Ask(life, input, life.Client, life.Count, times);
+        }
+    }
 
     /// <summary>Forgets all answers, which take memory.</summary>
     public void Forget() => _births.Clear();
@@ -74,44 +93,77 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
         _running.Clear();
     }
 
-    private Life Ask(Life? life, string input, int client, int count)
+    /// <returns>The state after the first of these inputs, which leads on to the others.</returns>
+    private Life Ask(Life? life, string input, int client, int count, int times = 1)
     {
         (INode node, Life? at) = _running.TryGetValue(client, out (INode, Life?) one) ? one : (Adopt(start()), null);
         NodeProcess? process = node as NodeProcess;
         process?.IsReplaceable = true;
         _running[client] = (node, at);
         IReadOnlyList<Life> way = life is null || at == life ? [] : life.Way();
-        Answer answer;
+        Answer[] answers;
         try
         {
-            IReadOnlyList<string> lines = node.Ask([.. way.Select(one => one.Input), input]);
+            IReadOnlyList<string> lines =
+                node.Ask([.. way.Select(one => one.Input), .. Enumerable.Repeat(input, times)]);
             Compare(way, lines, node);
-            answer = Answer.Read(lines[^1], input, client, count);
+            answers = [.. lines.Skip(way.Count).Select(line => Parse(line, input, client, count))];
         }
         catch (ProgramFaultException fault) when (life is not null && !fault.IsWhole)
         {
             // The way here is worth showing. Another program takes its place.
             node.Dispose();
             _running.Remove(client);
-            answer = new Answer([], false, null, null, string.Empty, fault.Message) { FinalStderr = fault.Stderr };
+            Answer answer = new([], false, null, null, string.Empty, fault.Message) { FinalStderr = fault.Stderr };
             return new Life(life, input, answer, client, count, ++_lives);
         }
 
-        if (process?.Printed is [_, ..] printed)
+        Life? first = null;
+        foreach ((int index, Answer answer) in answers.Index())
         {
-            HasPrinted = true;
-            answer = answer with { Note = string.Join('\n', [.. printed, answer.Note]).TrimEnd('\n') };
+            Life next = new(life, input, Noted(answer, process?.Printed[way.Count + index]), client, count, ++_lives);
+            life?.Next[input] = next;
+            (first, life) = (first ?? next, next);
         }
 
-        Life next = new(life, input, answer, client, count, ++_lives);
-        _running[client] = (node, next);
+        _running[client] = (node, life);
         if (process is { IsInputClosed: true })
         {
             node.Dispose();
             _running.Remove(client);
         }
 
-        return next;
+        return first!;
+    }
+
+    // Most responses recur, above all those to ticks.
+    private Answer Parse(string line, string input, int client, int count)
+    {
+        if (_parsedLength > MaxParsedLength)
+        {
+            _parsed.Clear();
+            _parsedLength = 0;
+        }
+
+        if (!_parsed.TryGetValue((line, client, count), out Answer? answer))
+        {
+            answer = Answer.Read(line, input, client, count);
+            _parsed.Add((line, client, count), answer);
+            _parsedLength += line.Length;
+        }
+
+        return answer;
+    }
+
+    private Answer Noted(Answer answer, string[]? printed)
+    {
+        if (printed is not [_, ..])
+        {
+            return answer;
+        }
+
+        HasPrinted = true;
+        return answer with { Note = string.Join('\n', [.. printed, answer.Note]).TrimEnd('\n') };
     }
 
     private static ProgramFaultException TwoResponses() => new(

@@ -9,11 +9,15 @@ namespace Blockchain.Lab.Schedules;
 /// Events Totally"). It knows messages by what they are for and not by their names, so that also the rules of Ricart
 /// and Agrawala pass.
 /// </summary>
-internal sealed class Judge(Level level, IReadOnlyList<Member> members)
+internal sealed class Judge(Level level, IReadOnlyList<Member> members, Network network)
 {
     private const int Deposit = 10;
     private readonly int[] _balances = [.. Enumerable.Repeat(Deposit, members.Count + 1)];
     private readonly JsonArray _chain = [];
+    private readonly Hints _hints = new(level, members, network);
+
+    // The transfers whose request did not answer "want". Only the payer knows their clock for certain.
+    private readonly List<(int Index, Member Payer)> _lateTransfers = [];
 
     /// <summary>The first breach of each rule.</summary>
     public SortedDictionary<Rule, Breach> Breaches { get; } = [];
@@ -27,15 +31,14 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
     /// <summary>The first harmless departure from Lamport's clock rules.</summary>
     public string? Remark { get; private set; }
 
-    /// <summary>Other clients of which a client has no message later than its own request.</summary>
-    public static IEnumerable<Member> Silent(Member who, Token own, IEnumerable<Member> members) =>
-        members.Where(other => other != who && other.State != MemberState.Gone && !who.HasLaterFrom(other.Id, own));
+    /// <summary>The entries whose timestamp was not seen, so that their order could not be checked.</summary>
+    public int UnorderedEntries { get; private set; }
 
     /// <summary>The program of a client does not keep to the contract.</summary>
     public void Program(Member who, string fault) => Break(Rule.Program, $"Client {who.Id}: {fault}");
 
     /// <summary>A client enters.</summary>
-    public void Enter(Member who)
+    public void Enter(Member who, EventKind trigger)
     {
         if (who.State != MemberState.Waiting)
         {
@@ -47,19 +50,29 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
 
         Member? other = members.FirstOrDefault(member => member.State == MemberState.Inside);
         who.State = MemberState.Inside;
-        who.Early = EarlyOf(who);
+        who.Early = _hints.EarlyEntry(who, trigger);
         who.Wait = null;
         who.Entries++;
+        if (who.Own is null)
+        {
+            UnorderedEntries++;
+            who.Outbox.SkipRequest(who.Told);
+        }
+
         if (other is not null)
         {
-            Break(Rule.Exclusion, $"Two clients hold the lock: {who} and {other}.", who.Early ?? other.Early);
+            Break(
+                Rule.Exclusion, $"Two clients hold the lock: {who} and {other}.",
+                who.Early ?? other.Early ?? _hints.Links);
         }
 
         Member? passed = members.FirstOrDefault(member =>
             member.State == MemberState.Waiting && member.Own is { } less && who.Own is { } own && less < own);
         if (passed is not null && !Breaches.ContainsKey(Rule.Exclusion))
         {
-            Break(Rule.Order, $"{Capital(who)} enters before {passed}, an earlier pending request.", who.Early);
+            Break(
+                Rule.Order, $"{Capital(who)} enters before {passed}, an earlier pending request.",
+                who.Early ?? _hints.Links);
         }
 
         if (who.Pays is { } pays)
@@ -94,31 +107,28 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
         }
     }
 
-    /// <summary>Looks at the clocks of what a client sends at once.</summary>
-    public void Clocks(EventKind kind, Member who, IReadOnlyList<Message> send)
+    /// <summary>Finds the request among what a client sends at once, and checks the clocks.</summary>
+    /// <param name="got">The message that it answers, if any.</param>
+    public void Observe(EventKind kind, Member who, IReadOnlyList<Message> send, Sent? got)
     {
-        long[] clocks = [.. send.Select(message => message.Clock).OfType<long>()];
-        if (kind == EventKind.Want && clocks.Distinct().Count() > 1)
+        if (send.Count == 0)
         {
-            Break(
-                Rule.Clock,
-                $"Client {who.Id} sends one request with clocks {string.Join(" and ", clocks.Distinct())}.",
-                "A request is a single event: send the same clock to every client.");
-        }
-        else if (kind == EventKind.Want && clocks.Length == 0 && send.Count > 0)
-        {
-            Break(
-                level.Checks.HasFlag(Checks.Clock) ? Rule.Clock : Rule.Order,
-                $"Client {who.Id} sends a request without \"clock\".",
-                "Requests are ordered by their clocks.");
+            return;
         }
 
-        if (level.IsOrdered && level.Checks.HasFlag(Checks.Clock) && clocks.Length > 0)
+        Message[] request = who is { State: MemberState.Waiting, Own: null }
+            ? TakeRequest(who, send, kind == EventKind.Want)
+            : [];
+
+        // A retransmission keeps its clock, and so does a queued message that a pure acknowledgment lets out.
+        if (level.IsOrdered && level.Checks.HasFlag(Checks.Clock) && got?.Message is not { Clock: null }
+            && send.Where(who.Outbox.IsNew).Concat(request).Min(message => message.Clock) is { } lowest)
         {
-            CheckAdvance(who, clocks.Min(), isRequest: kind == EventKind.Want);
+            CheckAdvance(who, lowest, isRequest: request.Length > 0 && lowest == who.Own?.Clock);
         }
 
-        who.Said = clocks.Append(who.Said).Max();
+        who.Outbox.Record(send, request);
+        who.Said = Math.Max(who.Said, send.Max(message => message.Clock) ?? Member.NoClock);
     }
 
     /// <summary>Nothing happens any more: whoever still waits waits for ever.</summary>
@@ -132,10 +142,11 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
             Break(
                 Rule.Progress,
                 $"{Capital(waiting)} waits forever: the lock is free and {silence}.",
-                BlockedBy(waiting));
+                _hints.Blocked(waiting));
         }
         else if (level.HasLedger)
         {
+            _lateTransfers.ForEach(late => AdoptClock(late.Index, askChain(late.Payer)));
             string right = _chain.ToJsonString();
             foreach (Member member in members)
             {
@@ -150,19 +161,70 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
                         Rule.Chain,
                         $"Client {member.Id}'s chain differs from the bank's.\n    the bank   {right}\n"
                             + $"    client {member.Id}   {answer.Chain ?? "no \"chain\" in its response"}",
-                        "A transfer is [clock, client, to, amount, status], with its request's clock. The chain is "
-                            + "sorted by clock and client.");
+                        _hints.Chain);
                 }
             }
         }
     }
 
     /// <summary>Messages never come to an end.</summary>
-    public void Endless(int steps) => Break(
-        Rule.Progress, $"Messages are still being sent after {steps} steps, with no new requests.",
-        level.HasLoss
-            ? "Do not acknowledge or retransmit acknowledgments."
-            : "Replying to a reply never ends: reply only to requests.");
+    /// <param name="isTimer">Whether timers keep them going, instead of other messages.</param>
+    public void Endless(IReadOnlyList<Step> steps, bool isTimer)
+    {
+        if (isTimer && members.FirstOrDefault(member => member.State == MemberState.Waiting) is { } waiting)
+        {
+            Break(
+                Rule.Progress, $"{Capital(waiting)} waits forever: the lock is free, and retransmissions do not help.",
+                _hints.Blocked(waiting));
+        }
+        else
+        {
+            Break(
+                Rule.Progress, $"Messages are still being sent after {steps.Count} steps, with no new requests.",
+                _hints.Endless(steps, isTimer));
+        }
+    }
+
+    /// <summary>Gives a pending request its timestamp, if these messages show it beyond doubt.</summary>
+    /// <returns>The messages of the request.</returns>
+    private Message[] TakeRequest(Member who, IReadOnlyList<Message> send, bool isWant)
+    {
+        // Ricart and Agrawala reuse a number that nobody has reached. And on idle, reliable links, a response that
+        // only retransmitted would leave the request unsent for good.
+        Message[] found = who.Outbox.FindRequest(
+            send, isWant, isReusable: clock => clock > who.Told || (!level.HasLoss && network.Pending == 0));
+        long[] clocks = [.. found.Select(message => message.Clock!.Value).Distinct()];
+        long[] common = Array.FindAll(
+            clocks, clock => found.GroupBy(one => one.To).All(link => link.Any(one => one.Clock == clock)));
+        if (clocks.Length > 0 && common.Length == 0)
+        {
+            Break(
+                Rule.Clock,
+                $"Client {who.Id} sends one request with clocks {string.Join(" and ", clocks)}.",
+                "A request is a single event: send the same clock to every client.");
+        }
+        else if (send.All(message => message.Clock is null) && send.Any(IsPlainlyRequest))
+        {
+            Break(
+                level.Checks.HasFlag(Checks.Clock) ? Rule.Clock : Rule.Order,
+                $"Client {who.Id} sends a request without \"clock\".",
+                "Requests are ordered by their clocks.");
+        }
+
+        if (clocks.Length == 0 || common.Length > 1)
+        {
+            return [];
+        }
+
+        Token own = new(common.FirstOrDefault(clocks[0]), who.Id);
+        (who.Own, who.IsPrompt) = (own, isWant);
+        who.Queue.Add(own);
+        return Array.FindAll(found, message => message.Clock == own.Clock);
+
+        // A client that has heard nothing has nothing to acknowledge.
+        bool IsPlainlyRequest(Message message) => message.Kind.Equals("request", StringComparison.OrdinalIgnoreCase)
+            || (isWant && !who.HasHeard && who.Outbox.IsNew(message));
+    }
 
     // Textbooks differ on which events advance the clock. What matters is that it never decreases, and that a request
     // sorts after everything its sender has received.
@@ -187,50 +249,14 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
         }
     }
 
-    /// <summary>What Lamport's rule 5 says against an entry; null when it allows it.</summary>
-    private string? EarlyOf(Member who)
+    private void AdoptClock(int index, Answer payer)
     {
-        if (who.Own is not { } own || !level.Checks.HasFlag(Checks.Order))
+        if (JsonNode.Parse(payer.Chain ?? "null") is JsonArray chain
+            && chain.ElementAtOrDefault(index) is JsonArray and [JsonValue value, ..]
+            && value.TryGetValue(out long clock))
         {
-            return null;
+            _chain[index]![0] = clock;
         }
-
-        return who.Queue.Min < own
-            ? $"Client {who.Id} entered although it had received {who.Queue.Min}, which precedes its own {own}."
-            : Silent(who, own, members).FirstOrDefault() is { } silent
-                ? $"Client {who.Id} entered without a message from client {silent.Id} that is later than {own}. "
-                    + "Until then, an earlier request may be in flight."
-                : level.IsOrdered ? null
-                : "Messages can be reordered at this level. Add sequence numbers and process them in order.";
-    }
-
-    private string? BlockedBy(Member waiting)
-    {
-        if (members.All(other => other == waiting || other.State == MemberState.Gone))
-        {
-            return "All other clients have crashed and their requests are void, so it may enter at once.";
-        }
-
-        if (!level.Checks.HasFlag(Checks.Order))
-        {
-            return null; // The remaining hints assume a timestamp-based algorithm.
-        }
-
-        if (waiting.Own is not { } own)
-        {
-            return "It has sent no request.";
-        }
-
-        if (waiting.Queue.Min is var least && least < own)
-        {
-            return $"It has received request {least}, but no release from client {least.Client}. If your algorithm "
-                + "defers replies instead of sending releases, check that every deferred reply is sent.";
-        }
-
-        return Silent(waiting, own, members).FirstOrDefault() is { } silent
-            ? $"It has no message from client {silent.Id} that is later than {own}."
-            : $"It has a later message from every live client and knows of no request before {own}: it may "
-                + (level.IsOrdered ? "enter." : "enter. Is it buffering a message behind one that never arrives?");
     }
 
     private void Pay(Member who, DuePayment pays)
@@ -239,6 +265,11 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
         _balances[who.Id] -= isEnough ? pays.Amount : 0;
         _balances[pays.To] += isEnough ? pays.Amount : 0;
         who.Status = isEnough ? "SUCCESS" : "ABORT";
+        if (!who.IsPrompt)
+        {
+            _lateTransfers.Add((_chain.Count, who));
+        }
+
         _chain.Add((JsonNode)new JsonArray(who.Own?.Clock ?? 0, who.Id, pays.To, pays.Amount, who.Status));
     }
 

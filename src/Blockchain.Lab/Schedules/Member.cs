@@ -16,7 +16,7 @@ internal enum MemberState
 internal sealed record DuePayment(int To, int Amount);
 
 /// <summary>A client as it is seen from outside: what it was told, and what it said.</summary>
-internal sealed class Member(Life life, int count)
+internal sealed class Member(Life life, int count, string? requestLabel)
 {
     /// <summary>Lower than any clock that a node sends; 0 is a valid clock.</summary>
     public const long NoClock = long.MinValue;
@@ -67,12 +67,33 @@ internal sealed class Member(Life life, int count)
     /// <summary>The open requests that it has been told of, with its own.</summary>
     public SortedSet<Token> Queue { get; } = [];
 
+    /// <summary>What it has sent.</summary>
+    public Outbox Outbox { get; } = new(requestLabel);
+
+    /// <summary>Whether its request was sent in response to "want".</summary>
+    public bool IsPrompt { get; set; }
+
+    /// <summary>Whether any message has reached it.</summary>
+    public bool HasHeard { get; private set; }
+
+    /// <summary>The kind of each client's last message without a clock, since its request.</summary>
+    public Dictionary<int, string> Unstamped { get; } = [];
+
+    /// <summary>The ticks since its last other input, and since it last sent anything.</summary>
+    public int SilentTicks { get; set; }
+
     /// <summary>For messages: "client 1 with (4,1)".</summary>
     public override string ToString() => Own is { } own ? $"client {Id} with {own}" : $"client {Id}";
 
     /// <summary>A message arrives.</summary>
     public void Hear(Sent got)
     {
+        HasHeard = true;
+        if (got.Message is { Clock: null } unstamped)
+        {
+            Unstamped[got.From] = unstamped.Kind;
+        }
+
         _heard[got.From] = Math.Max(_heard[got.From], got.Message?.Clock ?? NoClock);
         _over[got.From] = Math.Max(_over[got.From], got.Over);
         if (got.IsRequest)

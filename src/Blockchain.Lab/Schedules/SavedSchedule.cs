@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Blockchain.Lab.Programs;
 
 namespace Blockchain.Lab.Schedules;
 
@@ -26,6 +25,10 @@ public sealed partial class SavedSchedule
             ?? throw new FormatException("its schedule has an unknown level");
         Level = level with { Checks = CheckNames.Parse(content.Checks) };
         _kinds = [.. content.Events.Select(one => ParseKind(one.Kind))];
+        if (content.Events.Any(one => one.Ticks is < 1 or > Stall.MaxTicks))
+        {
+            throw new FormatException($"its schedule has a run of ticks outside 1..{Stall.MaxTicks}");
+        }
     }
 
     /// <summary>The level and properties that the schedule was found with.</summary>
@@ -68,24 +71,24 @@ public sealed partial class SavedSchedule
         [
             .. trial.Choices.Select(one => new Event(
                 JsonNamingPolicy.CamelCase.ConvertName($"{one.Kind}"), one.Client, one.From, one.Cause, one.Place,
-                trial.MessageOf(one)?.Kind)),
+                trial.MessageOf(one)?.Kind, one.Ticks > 1 ? one.Ticks : null)),
         ]));
 
     /// <summary>Applies each event that is still possible, then lets the run finish on a reliable network.</summary>
-    internal (Trial Trial, int Applied) Play(Nodes nodes, Level level)
+    internal (Trial Trial, int Applied) Play(Search search)
     {
-        Trial trial = new(nodes, level, Search.Unlimited(_content.Clients));
+        Trial trial = search.Begin(Search.Unlimited(_content.Clients));
         Dictionary<int, int> positions = [];
         foreach ((int index, Event saved) in _content.Events.Index().TakeWhile(_ => !trial.IsOver))
         {
             // A fix may add or move messages, so take the closest match on the same link.
-            int cause = positions.GetValueOrDefault(saved.Cause, -1);
+            int cause = positions.GetValueOrDefault(saved.Cause, Choice.Start);
             Sent? match = trial.OnTheWay
                 .Where(one => one.From == saved.From && one.To == saved.Client && one.Message?.Kind == saved.Message)
                 .MaxBy(one => (one.Cause == cause, one.Place == saved.Place));
             Choice choice = new(
                 _kinds[index], saved.Client, saved.From, match?.Cause ?? cause, match?.Place ?? saved.Place);
-            if (trial.Apply(choice))
+            if (trial.Apply(choice with { Ticks = choice.Kind == EventKind.Tick ? saved.Ticks ?? 1 : 1 }))
             {
                 positions[index] = trial.Choices.Count - 1;
             }
@@ -102,6 +105,7 @@ public sealed partial class SavedSchedule
     // Enum.TryParse also accepts numbers and lists.
     private static EventKind ParseKind(string name) =>
         name.Trim().All(char.IsAsciiLetter) && Enum.TryParse(name, ignoreCase: true, out EventKind kind)
+        && kind != EventKind.Start
             ? kind
             : throw new FormatException("its schedule has an unknown kind of event");
 
@@ -109,7 +113,9 @@ public sealed partial class SavedSchedule
 
     private sealed record Content(string Level, string Checks, int Clients, Event[] Events);
 
-    private sealed record Event(string Kind, int Client, int From, int Cause, int Place, string? Message);
+    private sealed record Event(
+        string Kind, int Client, int From, int Cause, int Place, string? Message,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Ticks = null);
 
     [JsonSerializable(typeof(Header))]
     private sealed partial class ScheduleJson : JsonSerializerContext;

@@ -1,5 +1,4 @@
 using Blockchain.Lab.Programs;
-using Blockchain.Simulator.Worlds;
 
 namespace Blockchain.Lab.Schedules;
 
@@ -20,10 +19,9 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
     public const int MostTurns = 3;
 
     private const int MostStates = 6_000;
-    private const int MostChoices = 400;
 
-    // No choice has this place in a schedule.
-    private const int LeftOut = -1;
+    private string? _requestLabel;
+    private bool _isProbed;
 
     /// <summary>The smallest group that a counterexample may be reduced to.</summary>
     public int MinClients { get; init; } = Few;
@@ -51,8 +49,7 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
         int most = turns.Length > Few ? MostStates / 4 : MostStates; // with three clients each of them costs more
         while (grave is null && seen.Count < most && ways.TryDequeue(out Choice[]? way))
         {
-            cancel.ThrowIfCancellationRequested();
-            Trial there = new(nodes, level, turns) { Sought = rule is { } sought ? (sought, steps) : null };
+            Trial there = Begin(turns, rule is { } sought ? (sought, steps) : null);
             Array.ForEach(way, choice => there.Apply(choice));
             if (!there.IsOver && seen.Add(there.State))
             {
@@ -76,71 +73,27 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
         return grave ?? light;
     }
 
-    /// <summary>The world of a seed, to its end or to a broken rule.</summary>
-    public Trial Run(ulong seed, int clients)
+    /// <summary>Starts a schedule.</summary>
+    public Trial Begin(int[] turns, (Rule Rule, int Steps)? sought = null)
     {
         cancel.ThrowIfCancellationRequested();
-        Prng prng = new(seed);
-        Trial trial = new(nodes, level, Each(clients, prng.Between(1, MostTurns)));
-        // In some worlds some links are slow: by an even choice hardly any message waits for long.
-        int stride = clients + 1;
-        int[] weights = [.. Enumerable.Range(0, stride * stride).Select(_ => prng.PerMille(300) ? 1 : 40)];
-        int wish = prng.PerMille(500) ? 12 : 2;
-        int mischief = level.HasLoss ? 150 : level.HasCrashes ? 60 : 0;
-        while (!trial.IsOver && trial.Choices.Count < MostChoices && trial.Possible() is { Count: > 0 } possible)
+        if (!_isProbed)
         {
-            int at = prng.Between(1, possible.Sum(Weight));
-            trial.Apply(possible.First(choice => (at -= Weight(choice)) <= 0));
-            if (mischief > 0 && prng.PerMille(mischief) && trial.Mischief().ToArray() is { Length: > 0 } bad)
-            {
-                trial.Apply(prng.Pick(bad));
-            }
-
-            if (level.HasLoss && prng.PerMille(100))
-            {
-                trial.Apply(new Choice(EventKind.Tick, prng.Between(1, clients)));
-            }
+            (_requestLabel, _isProbed) = (RequestLabel.Of(nodes, level, turns.Length), true);
         }
 
-        trial.Settle();
-        return trial;
-
-        int Weight(Choice choice) => choice.Kind switch
-        {
-            EventKind.Deliver => weights[(choice.From * stride) + choice.Client],
-            EventKind.Want => wish,
-            _ => 4,
-        };
+        return new Trial(nodes, level, turns, _requestLabel) { Sought = sought };
     }
+
+    /// <summary>The world of a seed, to its end or to a broken rule.</summary>
+    public Trial Run(ulong seed, int clients) => RandomSchedule.Run(seed, turns => Begin(Each(clients, turns)));
 
     /// <summary>Runs a workload to its end or to a broken rule.</summary>
     public Trial Run(Workload workload, int clients)
     {
-        Trial trial = new(nodes, level, Unlimited(clients));
+        Trial trial = Begin(Unlimited(clients));
         workload.Run(trial, cancel);
         return trial;
-    }
-
-    /// <summary>Leaves out whatever is not needed, large pieces first, and clients if fewer will do. Then looks whether
-    /// more can go when something happens earlier.</summary>
-    /// <param name="rule">The rule that must still break.</param>
-    public Trial Shorten(Trial found, Rule rule)
-    {
-        int[] all = [.. Enumerable.Range(0, found.Choices.Count)];
-        Trial best = Replay(found, all, MinClients, rule) is var few && few.Breaches.ContainsKey(rule) ? few : found;
-        for (int size = all.Length / 2; ;)
-        {
-            Trial? better = Orders(best.Choices, size)
-                .Select(order => Replay(best, order, best.Count, rule))
-                .FirstOrDefault(tried => tried.Breaches.ContainsKey(rule) && Length(tried).CompareTo(Length(best)) < 0);
-            if (better is null && size == 0)
-            {
-                return best;
-            }
-
-            size = better is null ? size / 2 : Math.Max(size, 1);
-            best = better ?? best;
-        }
     }
 
     /// <summary>Tries every shorter schedule of two clients, and then of as many with a turn less.</summary>
@@ -165,49 +118,6 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
     /// <summary>Turns for clients that may request the lock any number of times.</summary>
     public static int[] Unlimited(int clients) => Each(clients, int.MaxValue);
 
-    private static (int Steps, int Choices) Length(Trial trial) => (trial.Steps.Count, trial.Choices.Count);
-
     private static bool IsMischief(Choice choice) =>
         choice.Kind is EventKind.Lose or EventKind.Repeat or EventKind.Crash;
-
-    /// <summary>Ways to make the same choices without some of them, or with one of them earlier.</summary>
-    /// <param name="size">How many next to each other are left out; 0 for none.</param>
-    private static IEnumerable<IEnumerable<int>> Orders(List<Choice> choices, int size)
-    {
-        int[] all = [.. Enumerable.Range(0, choices.Count)];
-        return size > 0
-            ? Enumerable.Range(0, Math.Max(0, all.Length - size + 1))
-                .Select(from => all[..from].Concat(all[(from + size)..]))
-            : from late in all
-              from early in all[..late].Reverse()
-              where choices[early].Client == choices[late].Client // before what happens to another it is the same
-              select all[..early].Append(late).Concat(all[early..late]).Concat(all[(late + 1)..]);
-    }
-
-    /// <summary>Makes the same choices in some order, without those that need what is not sent any more, and then comes
-    /// to an end. What is sent twice may arrive from either time.</summary>
-    private Trial Replay(Trial found, IEnumerable<int> order, int clients, Rule rule)
-    {
-        cancel.ThrowIfCancellationRequested();
-        Trial trial = new(nodes, level, Unlimited(clients)) { Sought = (rule, found.Steps.Count) };
-        int?[] places = new int?[found.Choices.Count]; // where each of them is now
-        foreach (int one in order.TakeWhile(_ => !trial.IsDone))
-        {
-            Choice choice = found.Choices[one];
-            int place = trial.Choices.Count;
-            string? text = level.IsOrdered ? null : found.TextOf(choice);
-            int? cause = choice.From == 0 ? 0 : places[choice.Cause] ?? (text is null ? null : LeftOut);
-            if (cause is { } known && trial.Apply(choice with { Cause = known }, text))
-            {
-                places[one] = place;
-            }
-        }
-
-        if (!trial.IsDone)
-        {
-            trial.Settle();
-        }
-
-        return trial;
-    }
 }

@@ -33,6 +33,12 @@ internal sealed class Sent(int from, int to, Message? message, Token about, int 
     /// <summary>Whether it may still arrive.</summary>
     public bool IsOpen { get; set; } = true;
 
+    /// <summary>Whether it has been delivered at least once.</summary>
+    public bool HasArrived { get; set; }
+
+    /// <summary>The choice that delivers it.</summary>
+    public Choice Delivery => new(EventKind.Deliver, to, from, Cause, Place);
+
     /// <summary>Whether it tells of the request of its sender.</summary>
     public bool IsRequest { get; init; }
 

@@ -11,27 +11,40 @@ internal sealed class Trial
 
     private const int MostSteps = 1_000;
     private const int Choosable = 4;
-    private const int QuietRounds = 2;
+
+    // Several timer periods even for a node that sends on every tick.
+    private const int MaxTimerRounds = 4 * MaxSilentTicks;
+    private const int StepsPerPendingMessage = 10;
 
     private readonly Nodes _nodes;
     private readonly Level _level;
     private readonly int[] _turns;
     private readonly Member[] _members;
-    private readonly List<Sent> _sent = [];
-    private readonly List<Sent>[] _links;
     private readonly Judge _judge;
     private string _fate = string.Empty;
-    private int _lastExtraRequest;
+    private int _stepLimit;
 
     /// <summary>Begins anew.</summary>
     /// <param name="turns">For each client, how often it wants to enter, at most.</param>
-    public Trial(Nodes nodes, Level level, int[] turns)
+    /// <param name="requestLabel">See <see cref="RequestLabel"/>.</param>
+    public Trial(Nodes nodes, Level level, int[] turns, string? requestLabel = null)
     {
         (_nodes, _level, _turns) = (nodes, level, turns);
-        _members = [.. turns.Select((_, place) => new Member(nodes.Begin(place + 1, turns.Length), turns.Length))];
-        _links = [.. Enumerable.Range(0, Count * Count).Select(_ => new List<Sent>())];
-        _judge = new Judge(level, _members);
+        _members =
+        [
+            .. turns.Select((_, place) => new Member(nodes.Begin(place + 1, turns.Length), turns.Length, requestLabel)),
+        ];
+        Network = new Network(Count);
+        _judge = new Judge(level, _members, Network);
+        RenewStepLimit();
+        foreach (Member who in _members.Where(member => member.Life.Answer.Send.Count > 0))
+        {
+            Take(new Step(who.Id, EventKind.Start, "starts") { Lives = [who.Life] }, who.Life.Answer.Send);
+        }
     }
+
+    /// <summary>The messages.</summary>
+    public Network Network { get; }
 
     /// <summary>How many clients there are.</summary>
     public int Count => _members.Length;
@@ -58,7 +71,7 @@ internal sealed class Trial
     public IReadOnlyDictionary<Rule, Breach> Breaches => _judge.Breaches;
 
     /// <summary>Whether a rule is broken after which nothing else can be judged.</summary>
-    public bool IsOver => Breaches.Keys.Any(rule => rule <= Rule.Progress);
+    public bool IsOver => Breaches.Count > 0 && Breaches.Keys.Any(rule => rule <= Rule.Progress);
 
     /// <summary>The rule that is looked for, and in how many steps at most; null for any.</summary>
     public (Rule Rule, int Steps)? Sought { get; init; }
@@ -69,7 +82,22 @@ internal sealed class Trial
 
     /// <summary>Whether it has more steps than any that comes to an end. The limit suits a few requests per client, so
     /// each further request restarts the count.</summary>
-    public bool IsEndless => Steps.Count - _lastExtraRequest > MostSteps * (Count <= 3 ? 1 : Count * Count / 2);
+    public bool IsOverdue => Steps.Count > _stepLimit;
+
+    /// <summary>Whether <see cref="Settle"/> gave up because messages did not stop.</summary>
+    public bool IsEndless { get; private set; }
+
+    /// <summary>The number of steps before the network became reliable for the last time.</summary>
+    public int SettledFrom { get; private set; }
+
+    /// <summary>Whether a stall of the greatest length ended early; see <see cref="TickRun.IsCutShort"/>.</summary>
+    public bool IsStallCutShort { get; private set; }
+
+    /// <summary>Whether a request is pending.</summary>
+    public bool IsAnyWaiting => _members.Any(member => member.State == MemberState.Waiting);
+
+    /// <summary>The entries whose timestamp was not seen.</summary>
+    public int UnorderedEntries => _judge.UnorderedEntries;
 
     /// <summary>What each client was given: two schedules that gave the same are in the same state.</summary>
     public string State => string.Join(' ', _members.Select(member => member.Life.Number)) + _fate;
@@ -78,10 +106,10 @@ internal sealed class Trial
     public IEnumerable<Life> Lives => _members.Select(member => member.Life);
 
     /// <summary>Messages that have not arrived.</summary>
-    public IEnumerable<Sent> OnTheWay => _sent.Where(one => one.IsOpen);
+    public IEnumerable<Sent> OnTheWay => Network.InFlight;
 
     /// <summary>The number of messages that the nodes have sent.</summary>
-    public int Messages => _sent.Count(one => one.Message is not null);
+    public int Messages => Network.All.Count(one => one.Message is not null);
 
     /// <summary>The number of entries into the critical section.</summary>
     public int Entries => _judge.Entries;
@@ -111,13 +139,10 @@ internal sealed class Trial
 
             foreach (Member other in _members)
             {
-                int limit = all.Count + (_level.IsOrdered ? 1 : Choosable);
-                foreach (Sent sent in Link(other.Id, one.Id))
+                IReadOnlyList<Sent> link = Network.On(other.Id, one.Id);
+                for (int place = 0; place < Math.Min(link.Count, _level.IsOrdered ? 1 : Choosable); place++)
                 {
-                    if (sent.IsOpen && all.Count < limit)
-                    {
-                        all.Add(new Choice(EventKind.Deliver, one.Id, other.Id, sent.Cause, sent.Place));
-                    }
+                    all.Add(link[place].Delivery);
                 }
             }
         }
@@ -137,15 +162,10 @@ internal sealed class Trial
                 : [];
     }
 
-    /// <summary>What the message of a choice says; null when it is about none, or about the word that somebody is
-    /// gone.</summary>
-    public string? TextOf(Choice choice) => MessageOf(choice)?.Fields;
-
     /// <summary>The message that a choice delivers or loses, if any.</summary>
-    public Message? MessageOf(Choice choice) => choice.From == 0
-        ? null
-        : Link(choice.From, choice.Client)
-            .Find(one => one.Cause == choice.Cause && one.Place == choice.Place)?.Message;
+    public Message? MessageOf(Choice choice) => choice.HasMessage
+        ? Network.All.FirstOrDefault(one => one.Delivery == choice with { Kind = EventKind.Deliver })?.Message
+        : null;
 
     /// <summary>Lets something happen.</summary>
     /// <param name="text">What the message says: where this one was not sent, another with the same words does. Null
@@ -153,16 +173,22 @@ internal sealed class Trial
     /// <returns>Whether it could; it may not where other choices before it were left out.</returns>
     public bool Apply(Choice choice, string? text = null)
     {
-        if (choice.Client > Count || choice.From > Count || _members[choice.Client - 1] is not { } who
+        if (IsOver || choice.Client > Count || choice.From > Count || _members[choice.Client - 1] is not { } who
             || who.State == MemberState.Gone)
         {
             return false;
         }
 
-        List<Sent> link = choice.From == 0 ? [] : Link(choice.From, choice.Client);
-        Sent? got = link.Find(one =>
-            one.IsOpen && (_level.IsOrdered || (one.Cause == choice.Cause && one.Place == choice.Place)));
-        got ??= text is null ? null : link.Find(one => one.IsOpen && one.Message?.Fields == text);
+        if (choice.Kind == EventKind.Tick)
+        {
+            Tick(who, choice.Ticks, untilSend: false);
+            return true;
+        }
+
+        IReadOnlyList<Sent> link = choice.HasMessage && choice.From > 0 ? Network.On(choice.From, choice.Client) : [];
+        Sent? got = link.FirstOrDefault(one =>
+            _level.IsOrdered || (one.Cause == choice.Cause && one.Place == choice.Place));
+        got ??= text is null ? null : link.FirstOrDefault(one => one.Message?.Fields == text);
         if (!Happens(choice, who, got))
         {
             return false;
@@ -171,61 +197,94 @@ internal sealed class Trial
         Choices.Add(got is null ? choice : choice with { Cause = got.Cause, Place = got.Place });
         if (choice.Kind is EventKind.Lose or EventKind.Repeat or EventKind.Crash)
         {
-            _fate += $" {choice.Kind} {choice.From} {choice.Client} {(got is null ? 0 : link.IndexOf(got))}";
+            int place = Network.All.TakeWhile(one => one != got)
+                .Count(one => one.From == choice.From && one.To == choice.Client);
+            _fate += $" {choice.Kind} {choice.From} {choice.Client} {place}";
         }
 
         return true;
     }
 
-    /// <summary>The network is good from now on, and nobody new wants to enter: everything comes to its end.</summary>
-    public void Settle()
+    /// <summary>Delivers the selected messages, including those that they cause.</summary>
+    public void Flush(Func<Sent, bool> isSelected)
     {
-        int made = Choices.Count;
-        for (int quiet = 0; !IsDone && quiet < (AwaitsRetransmission ? MaxSilentTicks : QuietRounds);)
+        RenewStepLimit();
+        for (int index = 0; index < Network.All.Count && !IsOverdue; index++)
         {
-            if (IsEndless)
+            if (Network.All[index] is { IsOpen: true } sent && isSelected(sent))
             {
-                _judge.Endless(Steps.Count);
-                break;
+                Apply(sent.Delivery);
+            }
+        }
+    }
+
+    /// <summary>Runs each client's timer until it sends, enters or has been silent for a whole period.</summary>
+    /// <returns>Whether any client did something. A level without timers gives false.</returns>
+    public bool FireTimers()
+    {
+        foreach (Member who in _members.Where(one => _level.HasLoss && !IsDone && one.SilentTicks < MaxSilentTicks))
+        {
+            Tick(who, MaxSilentTicks - who.SilentTicks, untilSend: true);
+        }
+
+        return _level.HasLoss && _members.Any(one => one.SilentTicks < MaxSilentTicks);
+    }
+
+    /// <summary>The network is good from now on, and nobody new wants to enter: everything comes to its end.</summary>
+    /// <param name="isFinal">False if further choices follow, which need the ones made here.</param>
+    public void Settle(bool isFinal = true)
+    {
+        if (IsDone)
+        {
+            return;
+        }
+
+        int made = Choices.Count;
+        (SettledFrom, IsEndless) = (Steps.Count, false);
+        Drain();
+        bool isDrained = !IsDone;
+        if (isDrained)
+        {
+            _judge.End(member => _nodes.Step(member.Life, """{"type":"chain"}""").Answer);
+        }
+
+        if ((isDrained && isFinal) || Breaches.ContainsKey(Rule.Progress))
+        {
+            Choices.RemoveRange(made, Choices.Count - made); // it comes to this end by itself
+        }
+    }
+
+    private void Drain()
+    {
+        RenewStepLimit();
+        for (int rounds = 0; !IsDone;)
+        {
+            if (IsOverdue || rounds > MaxTimerRounds)
+            {
+                IsEndless = true;
+                _judge.Endless(Steps, isTimer: !IsOverdue);
+                return;
             }
 
             if (Possible(isEnding: true) is [var next, ..])
             {
+                rounds = next.Kind == EventKind.Leave ? 0 : rounds;
                 Apply(next);
-                continue;
             }
-
-            if (_level.HasLoss)
+            else if ((IsAnyWaiting || _level.Checks.HasFlag(Checks.Liveness)) && FireTimers())
             {
-                _members.ToList().ForEach(member => Apply(new Choice(EventKind.Tick, member.Id)));
+                rounds++;
+                RenewStepLimit();
             }
-
-            quiet = IsQuiet ? quiet + 1 : 0;
-        }
-
-        if (!IsDone || Breaches.ContainsKey(Rule.Progress))
-        {
-            Choices.RemoveRange(made, Choices.Count - made); // it comes to this end by itself
-        }
-
-        if (!IsDone)
-        {
-            _judge.End(member => _nodes.Step(member.Life, """{"type":"chain"}""").Answer);
+            else
+            {
+                return;
+            }
         }
     }
 
-    private bool AwaitsRetransmission => _level.HasLoss && _members.Any(one => one.State == MemberState.Waiting);
-
-    private List<Sent> Link(int from, int to) => _links[((from - 1) * Count) + to - 1];
-
-    private void Post(IEnumerable<Sent> messages)
-    {
-        foreach (Sent message in messages)
-        {
-            _sent.Add(message);
-            Link(message.From, message.To).Add(message);
-        }
-    }
+    private void RenewStepLimit() => _stepLimit = Steps.Count + (MostSteps * (Count <= 3 ? 1 : Count * Count / 2))
+        + (StepsPerPendingMessage * Math.Min(MostSteps, Network.Pending));
 
     private bool Happens(Choice choice, Member who, Sent? got)
     {
@@ -235,7 +294,9 @@ internal sealed class Trial
                 who.Turns++;
                 who.State = MemberState.Waiting;
                 who.Wait = new Wait(Steps.Count + 1);
-                _lastExtraRequest = who.Turns > Search.MostTurns ? Steps.Count : _lastExtraRequest;
+                who.IsPrompt = false;
+                who.Unstamped.Clear();
+                RenewStepLimit();
                 who.Pays = _level.HasLedger
                     ? new DuePayment((who.Id % Count) + 1, 3 + (((who.Id * 5) + (who.Turns * 4)) % 9))
                     : null;
@@ -246,31 +307,44 @@ internal sealed class Trial
                     : Give(choice, who, """{"type":"want"}""", "requests the lock");
             case EventKind.Leave when who.State == MemberState.Inside:
                 who.State = MemberState.Outside;
+                who.Over = who.Own?.Clock ?? who.Over;
                 return Give(
                     choice, who,
                     _level.HasLedger ? $$"""{"type":"leave","status":"{{who.Status}}"}""" : """{"type":"leave"}""",
                     _level.HasLedger ? $"leaves: {who.Status}" : "leaves");
-            case EventKind.Tick:
-                return Give(choice, who, """{"type":"tick"}""", "timer ticks");
             case EventKind.Crash:
                 End(who);
                 return true;
-            case EventKind.Deliver or EventKind.Repeat or EventKind.Lose when got is not null:
-                got.IsOpen = choice.Kind == EventKind.Repeat;
-                return choice.Kind == EventKind.Lose ? Lose(who, got) : Deliver(choice, who, got);
+            case EventKind.Deliver or EventKind.Repeat when got is not null:
+                return Deliver(choice, who, got);
+            case EventKind.Lose when got is not null:
+                return Lose(who, [got]);
+            case EventKind.Outage when choice.From > 0 && Network.On(choice.From, who.Id) is [_, ..] link:
+                return Lose(who, [.. link]);
             default:
                 return false;
         }
     }
 
-    private bool Lose(Member who, Sent got)
+    private bool Lose(Member who, List<Sent> lost)
     {
-        Steps.Add(Look(new Step(who.Id, EventKind.Lose, $"({got.Name} from {got.From} is lost)"), who, who.Clock));
+        lost.ForEach(Network.Remove);
+        string what = lost is [var only]
+            ? $"({only.Name} from {only.From} is lost)"
+            : $"(link from {lost[0].From} was down: {lost.Count} messages lost)";
+        Steps.Add(Look(new Step(who.Id, EventKind.Lose, what), who, who.Clock));
         return true;
     }
 
     private bool Deliver(Choice choice, Member who, Sent got)
     {
+        if (choice.Kind == EventKind.Deliver)
+        {
+            Network.Remove(got);
+        }
+
+        got.HasArrived = true;
+        who.Hear(got);
         string again = choice.Kind == EventKind.Repeat ? " (duplicated)" : string.Empty;
         return got.Message is { } message
             ? Give(
@@ -284,93 +358,91 @@ internal sealed class Trial
     {
         who.State = MemberState.Gone;
         Steps.Add(Look(new Step(who.Id, EventKind.Crash, "CRASHES"), who, who.Clock));
-        _sent.Where(one => one.To == who.Id).ToList().ForEach(one => one.IsOpen = false);
-        Post(_members.Where(other => other.State != MemberState.Gone).Select(other =>
-            new Sent(who.Id, other.Id, null, who.Own ?? new Token(0, who.Id), Steps.Count)
+        OnTheWay.Where(one => one.To == who.Id).ToList().ForEach(Network.Remove);
+        foreach (Member other in _members.Where(other => other.State != MemberState.Gone))
+        {
+            Network.Post(new Sent(who.Id, other.Id, null, who.Own ?? new Token(0, who.Id), Steps.Count)
             {
                 Cause = Choices.Count,
                 Over = long.MaxValue,
-            }));
+            });
+        }
+    }
+
+    private void Tick(Member who, int ticks, bool untilSend)
+    {
+        TickRun run = TickRun.Of(_nodes, who, ticks, untilSend);
+        IReadOnlyList<Life> lives = run.Lives;
+        IsStallCutShort |= run.IsCutShort && ticks == Stall.MaxTicks;
+
+        // The run continues the client's last one if nothing has happened anywhere since that began.
+        int earlier = Steps.FindLastIndex(step => step.Client == who.Id || !step.IsIdle);
+        if (earlier >= 0 && Steps[earlier].IsIdle)
+        {
+            lives = [.. Steps[earlier].Lives, .. lives];
+            Steps.RemoveAt(earlier);
+        }
+
+        string what = (lives.Count == 1 ? "timer ticks" : $"timer ticks {lives.Count:n0} times")
+            + (run.Lost == 0 ? null : $" ({run.Lost:n0} {(run.Lost == 1 ? "repeat" : "repeats")} lost)");
+        int silent = who.SilentTicks + run.Lives.Count;
+        Take(new Step(who.Id, EventKind.Tick, what) { Lives = lives }, run.Send);
+        who.SilentTicks = Steps[^1].IsIdle ? silent : 0;
+        Choices.Add(new Choice(EventKind.Tick, who.Id) { Ticks = run.Lives.Count });
     }
 
     /// <summary>Gives a client a line, and takes what it answers.</summary>
     private bool Give(Choice choice, Member who, string input, string what, Sent? got = null)
     {
+        Life life = _nodes.Step(who.Life, input);
+        who.SilentTicks = 0;
+        Take(new Step(who.Id, choice.Kind, what) { Got = got, Lives = [life] }, life.Answer.Send);
+        return true;
+    }
+
+    /// <summary>Carries out a client's response, and records the step.</summary>
+    private void Take(Step step, IReadOnlyList<Message> send)
+    {
+        Member who = _members[step.Client - 1];
         long before = who.Clock;
-        if (got is not null)
-        {
-            who.Hear(got);
-        }
-
-        who.Life = _nodes.Step(who.Life, input);
+        who.Life = step.Lives[^1];
+        who.Clock = send.Max(message => message.Clock) ?? before;
+        _judge.Observe(step.Kind, who, send, step.Got);
+        List<Sent> sent = [.. send.Select((message, place) => Send(step, who, message, place))];
+        sent.ForEach(Network.Post);
         Answer answer = who.Life.Answer;
-        if (choice.Kind == EventKind.Want)
-        {
-            who.Own = answer.Send.FirstOrDefault(message => message.Clock is not null) is { Clock: { } clock }
-                ? new Token(clock, who.Id)
-                : null;
-            who.Queue.RemoveWhere(token => token.Client == who.Id);
-            who.Queue.UnionWith(who.Own is { } own ? [own] : []);
-        }
-
-        else if (choice.Kind == EventKind.Leave)
-        {
-            who.Over = who.Own?.Clock ?? who.Over;
-        }
-
-        Token about = choice.Kind is EventKind.Deliver or EventKind.Repeat
-            ? got!.About
-            : who.Own ?? new Token(0, who.Id);
-        List<Sent> sent = [.. answer.Send.Select((message, place) => Send(choice.Kind, who, message, about, place))];
-        _judge.Clocks(choice.Kind, who, answer.Send);
-        who.Clock = answer.Send.Max(message => message.Clock) ?? before;
-        Post(sent);
-        bool wasInside = who.State == MemberState.Inside;
+        bool isEntry = answer.Enter && who.State != MemberState.Inside && step.Kind != EventKind.Start;
         if (answer.Fault is not null)
         {
             _judge.Program(who, answer.Fault);
         }
-        else if (answer.Enter && !wasInside)
+        else if (isEntry)
         {
-            _judge.Enter(who);
-            _judge.Overtake(Steps.Count + 1, _sent.Find(one => one.IsOpen)?.Step);
+            _judge.Enter(who, step.Kind);
+            _judge.Overtake(Steps.Count + 1, OnTheWay.FirstOrDefault()?.Step);
         }
 
-        Step step = new(who.Id, choice.Kind, what)
-        {
-            Got = got,
-            Life = who.Life,
-            Out = sent,
-            Note = answer.Note,
-            IsEntry = answer.Enter && !wasInside,
-            Token = who.Own,
-        };
-        if (choice.Kind == EventKind.Leave)
+        Steps.Add(Look(step with { Out = sent, IsEntry = isEntry, Token = who.Own }, who, before));
+        if (step.Kind == EventKind.Leave)
         {
             who.Queue.RemoveWhere(token => token.Client == who.Id);
             who.Own = null;
         }
-
-        // Time that changes nothing is no step.
-        if (choice.Kind != EventKind.Tick || sent.Count > 0 || step.IsEntry || answer.Fault is not null)
-        {
-            Steps.Add(Look(step, who, before));
-        }
-
-        return true;
     }
 
     /// <summary>A message that is sent again is about the same as before.</summary>
-    private Sent Send(EventKind kind, Member who, Message message, Token about, int place)
+    private Sent Send(Step step, Member who, Message message, int place)
     {
-        Sent? before = kind == EventKind.Tick
-            ? _sent.Find(one => one.From == who.Id && one.To == message.To && one.Message?.Fields == message.Fields)
-            : null;
-        return new Sent(who.Id, message.To, message, before?.About ?? about, Steps.Count + 1)
+        bool isRequest = who.Outbox.IsRequest(message);
+        Sent? source = step.Kind == EventKind.Tick
+            ? Network.All.FirstOrDefault(one => one.From == who.Id && message.IsCopyOf(one.Message))
+            : step.Got;
+        Token? about = isRequest ? new Token(message.Clock!.Value, who.Id) : source?.About ?? who.Own;
+        return new Sent(who.Id, message.To, message, about ?? new Token(0, who.Id), Steps.Count + 1)
         {
-            Cause = Choices.Count,
+            Cause = step.Kind == EventKind.Start ? Choice.Start : Choices.Count,
             Place = place,
-            IsRequest = before?.IsRequest ?? kind == EventKind.Want,
+            IsRequest = isRequest,
             Over = who.Over,
             IsOpen = _members[message.To - 1].State != MemberState.Gone,
         };

@@ -9,6 +9,9 @@ internal sealed class Wait(int requested)
 
     private int _counted = requested;
 
+    /// <summary>The number of the step that made the request.</summary>
+    public int Requested { get; } = requested;
+
     /// <summary>The numbers of the steps in which another client entered.</summary>
     public List<int> Overtakes { get; } = [];
 

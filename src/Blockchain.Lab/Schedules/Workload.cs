@@ -46,12 +46,13 @@ internal sealed record Workload(int Hold, int Pause, int Stagger, bool IsReverse
                 due[place] = Act(trial, member, round, due[place]);
             }
 
-            if (trial.Level.HasLoss && members.Any(member => member.Wait?.FairOvertakes > trial.Count))
+            // A node may send only when its timer fires, so it gets the time for that before it is blamed.
+            if ((trial.IsQuiet && trial.IsAnyWaiting) || members.Any(one => one.Wait?.FairOvertakes > trial.Count))
             {
-                AwaitRetransmission(trial);
+                trial.FireTimers();
             }
 
-            if (trial.IsEndless || (trial.IsQuiet && members.Any(member => member.State == MemberState.Waiting)))
+            if (trial.IsOverdue || (trial.IsQuiet && trial.IsAnyWaiting))
             {
                 trial.Settle();
                 return;
@@ -59,7 +60,7 @@ internal sealed record Workload(int Hold, int Pause, int Stagger, bool IsReverse
 
             foreach (Sent sent in trial.OnTheWay.ToList())
             {
-                Apply(trial, new Choice(EventKind.Deliver, sent.To, sent.From, sent.Cause, sent.Place));
+                trial.Apply(sent.Delivery);
             }
         }
     }
@@ -70,37 +71,16 @@ internal sealed record Workload(int Hold, int Pause, int Stagger, bool IsReverse
     {
         if (member.State == MemberState.Inside && (round >= due || !trial.OnTheWay.Any()))
         {
-            Apply(trial, new Choice(EventKind.Leave, member.Id));
+            trial.Apply(new Choice(EventKind.Leave, member.Id));
             due = round + Pause;
         }
 
         if (member.State == MemberState.Outside && round >= due)
         {
-            Apply(trial, new Choice(EventKind.Want, member.Id));
+            trial.Apply(new Choice(EventKind.Want, member.Id));
             return round + 1 + Hold;
         }
 
         return member.State == MemberState.Waiting ? round + 1 + Hold : due;
-    }
-
-    // A node may send only when its timer fires, so it gets the time for that before it is blamed.
-    private static void AwaitRetransmission(Trial trial)
-    {
-        int sent = trial.Messages;
-        for (int tick = 0; tick < Trial.MaxSilentTicks && trial.Messages == sent; tick++)
-        {
-            foreach (Member member in trial.Members)
-            {
-                Apply(trial, new Choice(EventKind.Tick, member.Id));
-            }
-        }
-    }
-
-    private static void Apply(Trial trial, Choice choice)
-    {
-        if (!trial.IsOver)
-        {
-            trial.Apply(choice);
-        }
     }
 }

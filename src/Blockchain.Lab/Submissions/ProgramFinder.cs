@@ -140,6 +140,9 @@ internal static class ProgramFinder
         string[] files = [.. FileKinds.OwnFiles(folder)];
         return $"no node found: the submission {(files.Length > 0 ? $"has only {List(folder, files)}" : "is empty")}. "
             + "Expected a Python, JavaScript, Java, Go or C# program."
+            + (files.All(file => FileKinds.IsDocument(file) || FileKinds.IsOtherArchive(file))
+                ? null
+                : " Any other language needs --node and --build for the whole class, or a row in --plan.")
             + (files.Any(FileKinds.IsOtherArchive) ? " Only zip files are unpacked." : null);
     }
 

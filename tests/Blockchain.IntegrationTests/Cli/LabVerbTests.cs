@@ -64,6 +64,31 @@ public sealed class LabVerbTests : IDisposable
         File.Exists(PathOf("feedback/greedy one.py/failure.html")).Should().BeTrue();
     }
 
+    [PythonFact]
+    public async Task The_page_of_a_ledger_failure_shows_both_chains_as_text()
+    {
+        string node = Write("node.py", Correct.Replace("sorted(chain)", "['<b>', 7654321] if chain else []"));
+
+        RunResult result = await InProcess.RunAsync(
+            null, "lab", "--node", $"python3 \"{node}\"", "--level", "ledger", "--html", PathOf("f.html"));
+
+        result.ExitCode.Should().Be(1, result.ToString());
+        File.ReadAllText(PathOf("f.html")).Should().Contain("the bank   [[1,1,2,3,&quot;SUCCESS&quot;]]")
+            .And.Contain("&quot;,7654321]").And.Contain("in the order in which they entered");
+    }
+
+    [Fact]
+    public async Task A_language_without_a_template_is_pointed_to_the_options_that_take_it()
+    {
+        Write("class/ann/node.c", "int main(void) { return 0; }");
+
+        RunResult created = await InProcess.RunAsync(null, "lab", "new", "c", PathOf("new"));
+        RunResult graded = await InProcess.RunAsync(null, "lab", "grade", PathOf("class"), "--dry-run");
+
+        created.Errors.Should().Contain("--node").And.Contain("--build");
+        graded.Output.Should().Contain("Any other language needs --node and --build");
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData("[1]")]

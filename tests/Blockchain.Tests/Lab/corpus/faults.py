@@ -44,6 +44,15 @@ class EchoesClock(Agrawala):
         self.send(who, "reply", clock=stamp)
 
 
+class MissesReplies(Agrawala):
+    """Replies without a clock, and does not count replies."""
+    def reply(self, who, stamp):
+        Lock.send(self, who, "reply")
+
+    def on_reply(self, message):
+        pass
+
+
 class FixedPriority(Coordinator):
     """Always serves the lowest client number first."""
     def grant(self):

@@ -187,6 +187,10 @@ class Restamped(Selective):
         super().deliver({**message, "clock": message["original"]})
 
 
+class RestampedOnTicks(Restamped, OnTicks):
+    """No clock is certain to be a request's timestamp, so the lab cannot check the order."""
+
+
 class Greeting(Selective):
     """Opens each link on init with a numbered greeting, without which nothing later is delivered."""
 

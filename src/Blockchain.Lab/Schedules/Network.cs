@@ -1,0 +1,39 @@
+namespace Blockchain.Lab.Schedules;
+
+/// <summary>The messages of one schedule, by link.</summary>
+internal sealed class Network(int clients)
+{
+    private readonly List<Sent> _sent = [];
+    private readonly List<Sent>[] _open = [.. Enumerable.Range(0, clients * clients).Select(_ => new List<Sent>())];
+
+    /// <summary>Everything that was sent, in order.</summary>
+    public IReadOnlyList<Sent> All => _sent;
+
+    /// <summary>The messages that may still arrive, in the order sent.</summary>
+    public IEnumerable<Sent> InFlight => _sent.Where(sent => sent.IsOpen);
+
+    /// <summary>The number of messages in flight.</summary>
+    public int Pending => _open.Sum(link => link.Count);
+
+    /// <summary>The messages in flight on one link, in the order sent.</summary>
+    public IReadOnlyList<Sent> On(int from, int to) => Link(from, to);
+
+    /// <summary>Records a message, and puts it in flight unless its recipient has crashed.</summary>
+    public void Post(Sent sent)
+    {
+        _sent.Add(sent);
+        if (sent.IsOpen)
+        {
+            Link(sent.From, sent.To).Add(sent);
+        }
+    }
+
+    /// <summary>Takes a message off its link, because it arrives or is lost.</summary>
+    public void Remove(Sent sent)
+    {
+        sent.IsOpen = false;
+        Link(sent.From, sent.To).Remove(sent);
+    }
+
+    private List<Sent> Link(int from, int to) => _open[((from - 1) * clients) + to - 1];
+}

@@ -1,0 +1,102 @@
+using Blockchain.Simulator.Worlds;
+
+namespace Blockchain.Lab.Schedules;
+
+/// <summary>Makes the random choices of one seed.</summary>
+internal sealed class RandomSchedule
+{
+    private const int MaxChoices = 400;
+
+    // Stalls cost more than the rest of a schedule. This is coprime with the interval of the larger groups.
+    private const int StallInterval = 3;
+
+    private readonly Trial _trial;
+    private readonly Prng _prng;
+    private readonly int[] _linkWeights;
+    private readonly int _wantWeight;
+
+    private RandomSchedule(Trial trial, Prng prng)
+    {
+        (_trial, _prng) = (trial, prng);
+
+        // Some links are slow: with equal weights, hardly any message would wait for long.
+        _linkWeights = [.. Enumerable.Range(0, Stride * Stride).Select(_ => prng.PerMille(300) ? 1 : 40)];
+        _wantWeight = prng.PerMille(500) ? 12 : 2;
+    }
+
+    private int Stride => _trial.Count + 1;
+
+    /// <summary>Runs a seed to its end or to a broken rule.</summary>
+    /// <param name="begin">Creates a trial with this many requests for each client.</param>
+    public static Trial Run(ulong seed, Func<int, Trial> begin)
+    {
+        Prng prng = new(seed);
+        Trial trial = begin(prng.Between(1, Search.MostTurns));
+        RandomSchedule schedule = new(trial, prng);
+        bool hasStall = trial.Level.HasLoss && seed % StallInterval == 0;
+        if (hasStall)
+        {
+            Stall stall = Stall.Random(prng, trial.Count);
+            schedule.Advance(prng.Between(0, 8 * trial.Count * trial.Count), awaitsTimers: true);
+            schedule.Advance(prng.Between(0, 8 * trial.Count), awaitsTimers: false, stall);
+            stall.Run(trial);
+        }
+
+        schedule.Advance(MaxChoices - trial.Choices.Count, awaitsTimers: hasStall);
+        trial.Settle();
+        return trial;
+    }
+
+    /// <param name="awaitsTimers">Whether to go on when only a timer can make progress.</param>
+    /// <param name="stall">A stall whose links are already down.</param>
+    private void Advance(int choices, bool awaitsTimers, Stall? stall = null)
+    {
+        for (int end = _trial.Choices.Count + choices; !_trial.IsOver && _trial.Choices.Count < end;)
+        {
+            List<Choice> possible = _trial.Possible().FindAll(IsUp);
+            if (possible.Count > 0)
+            {
+                _trial.Apply(Pick(possible));
+                Disturb(IsUp);
+            }
+            else if (!awaitsTimers || !_trial.IsAnyWaiting || !_trial.FireTimers())
+            {
+                return;
+            }
+        }
+
+        bool IsUp(Choice choice) => choice.From == 0 || stall?.IsDown(choice.From, choice.Client) != true;
+    }
+
+    private void Disturb(Func<Choice, bool> isUp)
+    {
+        int chance = _trial.Level.HasLoss ? 150 : _trial.Level.HasCrashes ? 60 : 0;
+        if (chance > 0 && _prng.PerMille(chance) && _trial.Mischief().Where(isUp).ToArray() is [_, ..] faults)
+        {
+            _trial.Apply(_prng.Pick(faults));
+        }
+
+        if (_trial.Level.HasLoss && _prng.PerMille(100))
+        {
+            _trial.Apply(new Choice(EventKind.Tick, _prng.Between(1, _trial.Count)));
+        }
+    }
+
+    private Choice Pick(List<Choice> possible)
+    {
+        int index = 0;
+        for (int left = _prng.Between(1, possible.Sum(Weight)); left > Weight(possible[index]); index++)
+        {
+            left -= Weight(possible[index]);
+        }
+
+        return possible[index];
+    }
+
+    private int Weight(Choice choice) => choice.Kind switch
+    {
+        EventKind.Deliver => _linkWeights[(choice.From * Stride) + choice.Client],
+        EventKind.Want => _wantWeight,
+        _ => 4,
+    };
+}

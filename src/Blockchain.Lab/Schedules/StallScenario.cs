@@ -1,0 +1,108 @@
+namespace Blockchain.Lab.Schedules;
+
+/// <summary>Schedules with the longest stall at each stage of a request. They expose timeouts and limits on retries
+/// whatever the seeds, and are too slow to repeat for each seed.</summary>
+internal sealed class StallScenario
+{
+    // Enough for a request and its answer to pass through nodes that send only on ticks.
+    private const int ExchangeRounds = 8;
+    private const int Polls = 128;
+
+    private readonly Trial _trial;
+    private readonly int _first;
+
+    private StallScenario(Trial trial, int first) => (_trial, _first) = (trial, first);
+
+    /// <summary>The scenarios.</summary>
+    public static IReadOnlyList<Action<StallScenario>> All { get; } =
+    [
+        scenario => scenario.LoseRequests(),
+        scenario => scenario.LoseReplies(),
+        scenario => scenario.IsolateHolder(),
+        scenario => scenario.LoseRelease(),
+        scenario => scenario.LeaveGap(),
+        scenario => scenario.HoldOnWorkingLinks(),
+    ];
+
+    /// <summary>Runs a scenario, and then checks that everyone can still get the lock.</summary>
+    /// <param name="first">The client that requests first, and whose links fail.</param>
+    public static void Run(Action<StallScenario> script, Trial trial, int first)
+    {
+        StallScenario scenario = new(trial, first);
+        trial.Settle(isFinal: false);
+        trial.Apply(new Choice(EventKind.Want, first));
+        script(scenario);
+        trial.Settle(isFinal: false);
+        scenario.RequestAll();
+        trial.Settle();
+    }
+
+    private void LoseRequests()
+    {
+        RequestAll();
+        Disconnect((from, to) => from == _first || to == _first);
+    }
+
+    private void LoseReplies() => Disconnect((_, to) => to == _first);
+
+    private void IsolateHolder()
+    {
+        Contend();
+        Disconnect((from, to) => from == _first || to == _first);
+    }
+
+    private void LoseRelease()
+    {
+        Contend();
+        _trial.Apply(new Choice(EventKind.Leave, _first));
+        Disconnect((from, _) => from == _first);
+    }
+
+    // Only the request is lost, so later messages wait behind it.
+    private void LeaveGap()
+    {
+        _trial.FireTimers();
+        HashSet<string> request = [.. _trial.OnTheWay.Select(sent => sent.Name)];
+        RequestAll();
+        Exchange(sent => sent.From != _first || !request.Contains(sent.Name));
+        new Stall(Stall.MaxTicks, (from, _) => from == _first).Run(_trial);
+    }
+
+    // A node may count refusals instead of ticks.
+    private void HoldOnWorkingLinks()
+    {
+        Contend();
+        new Stall(Polls * 8, (_, _) => false) { Deliveries = Polls }.Run(_trial);
+    }
+
+    // The first client gets the lock, and the others wait for it.
+    private void Contend()
+    {
+        Exchange(_ => true);
+        RequestAll();
+        Exchange(_ => true);
+    }
+
+    private void RequestAll()
+    {
+        foreach (Member member in _trial.Members)
+        {
+            _trial.Apply(new Choice(EventKind.Want, member.Id));
+        }
+    }
+
+    private void Disconnect(Func<int, int, bool> isDown)
+    {
+        Exchange(sent => !isDown(sent.From, sent.To));
+        new Stall(Stall.MaxTicks, isDown).Run(_trial);
+    }
+
+    private void Exchange(Func<Sent, bool> arrives)
+    {
+        _trial.Flush(arrives);
+        for (int round = 0; round < ExchangeRounds && _trial.FireTimers() && _trial.OnTheWay.Any(arrives); round++)
+        {
+            _trial.Flush(arrives);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+using Blockchain.Lab.Exams;
+using Blockchain.Lab.Programs;
+using Blockchain.Lab.Schedules;
+
+namespace Blockchain.Tests.Lab;
+
+/// <summary>A verdict says what happened, in few steps, and what could not be checked.</summary>
+public sealed class ExplanationTests
+{
+    private static readonly GradingOptions FewSeeds = new() { LastSeed = 6 };
+
+    [ProgramTheory("python3")]
+    [InlineData("coordinator plain sorted-chain", "ledger", "safety,liveness", "in which they entered.", "by clock")]
+    [InlineData("lamport selective resends-forever=16", "loss", "all", "timer still sends", "acknowledg")]
+    [InlineData("lamport selective acks-acks", "loss", "all", "answers \"ack\" with \"ack\"", "timer still")]
+    [InlineData("lamport selective releases-once", "loss", "all", "Every copy of \"release", "it may enter")]
+    [InlineData("agrawala plain misses-replies", "exclusion", "all", "\"reply\" without a clock", "has no message")]
+    public void A_hint_fits_the_mistake(string node, string level, string checks, string right, string wrong) =>
+        Corpus.Grade(node, Corpus.LevelOf(level, checks), FewSeeds).Cause.Should().Contain(right).And.NotContain(wrong);
+
+    [ProgramFact("python3")]
+    public void A_timeout_is_one_step_with_its_exact_length()
+    {
+        Verdict verdict = Corpus.Grade("agrawala selective enters-after=100", Corpus.LevelOf("loss"), FewSeeds);
+
+        verdict.Explanation.Should().Contain("timer ticks 100 times (99 repeats lost)").And.Contain("on a tick");
+        verdict.Steps.Should().BeLessThanOrEqualTo(5);
+    }
+
+    [ProgramFact("python3")]
+    public void A_violation_among_five_clients_is_shown_with_the_three_that_it_needs()
+    {
+        using Nodes nodes = new(() => ExamTests.Start(Corpus.Command("agrawala plain enters-on-gone")));
+        Search search = new(nodes, Corpus.LevelOf("crash"), CancellationToken.None);
+        Trial found = Enumerable.Range(1, 100).Select(seed => search.Run((ulong)seed, 5)).First(trial => trial.IsOver);
+
+        Shrinker.Shrink(search, found, Rule.Exclusion).Count.Should().Be(3);
+    }
+
+    [ProgramFact("python3")]
+    public void An_order_that_cannot_be_checked_is_reported_to_student_and_teacher()
+    {
+        Verdict verdict = Corpus.Grade("lamport restamped-on-ticks", Corpus.LevelOf("loss"), FewSeeds);
+
+        long entries = verdict.Searched!.Entries;
+        string gap = $"order and clock could not be checked for {entries} of {entries} entries";
+        Grades.Feedback([verdict]).Should().Contain(gap);
+        Reasons.Unchecked([verdict]).Should().ContainSingle().Which.Should().StartWith($"loss passed, but {gap}");
+        Grades.Json(verdict).Should().Contain($"\"unorderedEntries\":{entries}");
+    }
+
+    [ProgramFact("python3")]
+    public void A_crash_within_a_run_of_ticks_is_shown_at_its_tick()
+    {
+        using TemporaryFolder folder = new();
+        File.WriteAllText(folder.File("node.py"), """
+            import sys
+            for line in sys.stdin:
+                ticks = ticks + 1 if "tick" in line else 0
+                assert ticks < 10
+                print("at", ticks)
+                print("{}")
+            """);
+
+        Verdict verdict = ExamTests.Judge(() => ExamTests.Start($"python3 \"{folder.File("node.py")}\""), "loss", 1);
+
+        verdict.Broken.Should().Be(Rule.Program);
+        verdict.Explanation.Should().Contain("timer ticks 10 times").And.Contain("note: at 9")
+            .And.NotContain("note: at 5");
+    }
+
+    [ProgramFact("python3")]
+    public void A_schedule_with_ticks_saved_by_release_0_10_0_still_replays()
+    {
+        string header =
+            File.ReadAllText(Repository.PathOf("tests", "fixtures", "inputs", "lab", "stale_reply_0.10.0.jsonl"));
+
+        Corpus.Replay("polling plain stale-replies", header).Summary
+            .Should().Be("Two clients hold the lock: client 1 with (13,1) and client 3 with (12,3).");
+        Corpus.Replay("polling plain", header).Broken.Should().BeNull();
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(Stall.MaxTicks + 1)]
+    public void A_saved_run_of_ticks_is_bounded(int ticks) => Assert.Throws<FormatException>(() =>
+        SavedSchedule.FromHeader($$$"""
+            {"schedule":{"level":"loss","checks":"safety","clients":2,"events":[
+            {"kind":"tick","client":1,"from":0,"cause":0,"place":0,"message":null,"ticks":{{{ticks}}}}]}}
+            """)).Message.Should().Contain("run of ticks");
+}
