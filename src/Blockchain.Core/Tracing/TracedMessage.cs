@@ -26,6 +26,9 @@ public sealed record TracedMessage(string Name, int From, int To, Token Token)
     /// <summary>Whether the bank passes it on, because the two members have no connection.</summary>
     public bool IsRelayed { get; init; }
 
+    /// <summary>Whether the lab's network loses it.</summary>
+    public bool IsLost { get; init; }
+
     /// <summary>Whether it is an APPLY from a client that has not entered the critical section.</summary>
     internal bool IsSentAhead { get; init; }
 

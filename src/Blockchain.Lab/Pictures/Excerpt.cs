@@ -8,14 +8,17 @@ namespace Blockchain.Lab.Pictures;
 internal sealed record Excerpt(int Length, string Sequel)
 {
     private const int MinRepeats = 3;
-    private const int EndlessSteps = 20;
+    private const int EndlessSteps = 12;
+    private const int MaxLeadSteps = 100;
 
     /// <summary>The steps through the first pass of the schedule's cycle; null if it has none.</summary>
     public static Excerpt? Of(Trial trial)
     {
         if (trial.IsEndless && trial.Breaches.ContainsKey(Rule.Progress))
         {
-            return new Excerpt(trial.SettledFrom + EndlessSteps, "The messages go on like this.");
+            int from = Math.Max(trial.SettledFrom, trial.Steps.FindLastIndex(step => step.Kind == EventKind.Leave));
+            return new Excerpt(
+                Math.Min(from, trial.SettledFrom + MaxLeadSteps) + EndlessSteps, "The messages go on like this.");
         }
 
         if (trial.Starved is not { Wait: { } wait } starved)

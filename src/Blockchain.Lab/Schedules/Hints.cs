@@ -5,9 +5,12 @@ namespace Blockchain.Lab.Schedules;
 /// <summary>Explains a violation by what the clients had sent and received. No verdict depends on it.</summary>
 internal sealed class Hints(Level level, IReadOnlyList<Member> members, Network network)
 {
+    private const int RecentSteps = 500;
+
     /// <summary>What to suspect when nothing else explains an early entry.</summary>
     public string? Links => level.IsOrdered || !level.Checks.HasFlag(Checks.Order) ? null
-        : level.HasLoss ? "Messages can be reordered and duplicated at this level. Process each one once, in order."
+        : level.HasLoss ? "Messages can be reordered and duplicated at this level. Process each one once, in order, "
+            + "and do not change a request's timestamp when you resend it."
         : "Messages can be reordered at this level. Add sequence numbers and process them in order.";
 
     /// <summary>What a chain must contain.</summary>
@@ -36,6 +39,12 @@ internal sealed class Hints(Level level, IReadOnlyList<Member> members, Network 
             return null;
         }
 
+        if (!isTimer && steps.TakeLast(RecentSteps).LastOrDefault(IsFlood) is { } flood)
+        {
+            return $"Client {flood.Client} answers one message with several that it has sent before, so they multiply. "
+                + "Retransmit on ticks, and not on every message.";
+        }
+
         Sent sent = step.Out[0];
         return isTimer
             ? $"Client {sent.From}'s timer still sends \"{sent.Name}\" to client {sent.To}, although nothing is lost "
@@ -43,6 +52,9 @@ internal sealed class Hints(Level level, IReadOnlyList<Member> members, Network 
             : $"Client {sent.From} answers \"{step.Got?.Name}\" with \"{sent.Name}\", and the exchange never ends. "
                 + $"Its last message must need no answer{(level.HasLoss ? ", not even an acknowledgment" : null)}.";
     }
+
+    private static string? UnstampedAnswer(Member who, Member other) =>
+        who.Answers.GetValueOrDefault(other.Id) is { Clock: null } answer ? answer.Kind : null;
 
     // Lamport's rule 5. A message without a clock may be a permission, as in Ricart-Agrawala, so it is not blamed.
     private string? BrokenEntryRule(Member who)
@@ -57,11 +69,14 @@ internal sealed class Hints(Level level, IReadOnlyList<Member> members, Network 
             return $"Client {who.Id} entered although it had received {who.Queue.Min}, which precedes its own {own}.";
         }
 
-        return WithoutLater(who, own).FirstOrDefault(other => !who.Unstamped.ContainsKey(other.Id)) is { } silent
+        return WithoutLater(who, own).FirstOrDefault(other => UnstampedAnswer(who, other) is null) is { } silent
             ? $"Client {who.Id} entered without a message from client {silent.Id} that is later than {own}. "
                 + "Until then, an earlier request may be in flight."
             : null;
     }
+
+    private bool IsFlood(Step step) =>
+        step.Got is not null && step.Out.Count(sent => network.Original(sent.From, sent.Message!) != sent) > 1;
 
     private string? Awaited(Member waiting)
     {
@@ -88,22 +103,22 @@ internal sealed class Hints(Level level, IReadOnlyList<Member> members, Network 
                 + "defers replies instead of sending releases, check that every deferred reply is sent.";
         }
 
-        if (WithoutLater(waiting, own).MinBy(other => waiting.Unstamped.ContainsKey(other.Id)) is { } silent)
+        if (WithoutLater(waiting, own).MinBy(other => UnstampedAnswer(waiting, other) is not null) is { } silent)
         {
-            return waiting.Unstamped.TryGetValue(silent.Id, out string? kind)
-                ? $"Since its request, client {silent.Id} has sent it \"{kind}\" without a clock. If that is a "
-                    + "permission, check how permissions are counted. Otherwise, a later timestamp is missing."
+            return UnstampedAnswer(waiting, silent) is { } kind
+                ? $"Client {silent.Id} has answered \"{kind}\" without a clock. If that is its reply, check how "
+                    + "replies are counted. If it only acknowledges receipt, the reply is still missing."
                 : $"It has no message from client {silent.Id} that is later than {own}.";
         }
 
         return $"It has a later message from every live client and knows of no request before {own}: it may "
-            + (level.IsOrdered ? "enter." : "enter. Is it buffering a message behind one that never arrives?");
+            + (level.IsOrdered ? "enter." : "enter. Is a message stuck in its buffer?");
     }
 
     private string? NeverArrived()
     {
         Sent? lost = network.All.GroupBy(sent => (sent.From, sent.To, sent.Name))
-            .Where(copies => level.HasLoss && copies.All(sent => !sent.IsOpen && !sent.HasArrived))
+            .Where(copies => level.HasLoss && copies.All(sent => sent.IsLost))
             .Select(copies => copies.First())
             .MinBy(sent => sent.Message?.Clock is null);
         return lost is null

@@ -59,6 +59,12 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members, Network 
             who.Outbox.SkipRequest(who.Told);
         }
 
+        if (who is { HasHeard: true, Said: Member.NoClock, Told: Member.NoClock }
+            && members.All(member => member.State != MemberState.Gone))
+        {
+            BreakUnstamped($"Client {who.Id} enters without having sent or received a \"clock\".");
+        }
+
         if (other is not null)
         {
             Break(
@@ -122,7 +128,8 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members, Network 
 
         // A retransmission keeps its clock, and so does a queued message that a pure acknowledgment lets out.
         if (level.IsOrdered && level.Checks.HasFlag(Checks.Clock) && got?.Message is not { Clock: null }
-            && send.Where(who.Outbox.IsNew).Concat(request).Min(message => message.Clock) is { } lowest)
+            && send.Where(one => !who.Outbox.IsRetransmission(one)).Concat(request).Min(one => one.Clock)
+                is { } lowest)
         {
             CheckAdvance(who, lowest, isRequest: request.Length > 0 && lowest == who.Own?.Clock);
         }
@@ -205,10 +212,7 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members, Network 
         }
         else if (send.All(message => message.Clock is null) && send.Any(IsPlainlyRequest))
         {
-            Break(
-                level.Checks.HasFlag(Checks.Clock) ? Rule.Clock : Rule.Order,
-                $"Client {who.Id} sends a request without \"clock\".",
-                "Requests are ordered by their clocks.");
+            BreakUnstamped($"Client {who.Id} sends a request without \"clock\".");
         }
 
         if (clocks.Length == 0 || common.Length > 1)
@@ -226,6 +230,9 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members, Network 
             || (isWant && !who.HasHeard && who.Outbox.IsNew(message));
     }
 
+    private void BreakUnstamped(string text) => Break(
+        level.Checks.HasFlag(Checks.Clock) ? Rule.Clock : Rule.Order, text, "Requests are ordered by their clocks.");
+
     // Textbooks differ on which events advance the clock. What matters is that it never decreases, and that a request
     // sorts after everything its sender has received.
     private void CheckAdvance(Member who, long clock, bool isRequest)
@@ -240,7 +247,11 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members, Network 
             + $"clock {highest}.";
         if (clock < highest || (isRequest && clock == who.Told))
         {
-            Break(Rule.Clock, text, "On receiving a message, set your clock to the larger of the two, plus one.");
+            Break(
+                Rule.Clock, text,
+                isRequest && !who.IsPrompt
+                    ? "A queued message keeps its clock, so only an acknowledgment without \"clock\" may let it out."
+                    : "On receiving a message, set your clock to the larger of the two, plus one.");
         }
         else
         {

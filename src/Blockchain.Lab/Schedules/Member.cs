@@ -76,8 +76,9 @@ internal sealed class Member(Life life, int count, string? requestLabel)
     /// <summary>Whether any message has reached it.</summary>
     public bool HasHeard { get; private set; }
 
-    /// <summary>The kind of each client's last message without a clock, since its request.</summary>
-    public Dictionary<int, string> Unstamped { get; } = [];
+    /// <summary>What each client has answered since its request: the first message with a clock, or else the last.
+    /// </summary>
+    public Dictionary<int, Message> Answers { get; } = [];
 
     /// <summary>The ticks since its last other input, and since it last sent anything.</summary>
     public int SilentTicks { get; set; }
@@ -89,9 +90,9 @@ internal sealed class Member(Life life, int count, string? requestLabel)
     public void Hear(Sent got)
     {
         HasHeard = true;
-        if (got.Message is { Clock: null } unstamped)
+        if (got is { IsRequest: false, Message: { } answer } && Answers.GetValueOrDefault(got.From)?.Clock is null)
         {
-            Unstamped[got.From] = unstamped.Kind;
+            Answers[got.From] = answer;
         }
 
         _heard[got.From] = Math.Max(_heard[got.From], got.Message?.Clock ?? NoClock);

@@ -1,10 +1,15 @@
+using Blockchain.Lab.Programs;
+
 namespace Blockchain.Lab.Schedules;
 
 /// <summary>The messages of one schedule, by link.</summary>
 internal sealed class Network(int clients)
 {
     private readonly List<Sent> _sent = [];
+    private readonly Dictionary<Choice, Sent> _byDelivery = [];
+    private readonly Dictionary<(int From, int To, string? Fields), Sent> _originals = [];
     private readonly List<Sent>[] _open = [.. Enumerable.Range(0, clients * clients).Select(_ => new List<Sent>())];
+    private int _indexed;
 
     /// <summary>Everything that was sent, in order.</summary>
     public IReadOnlyList<Sent> All => _sent;
@@ -18,7 +23,21 @@ internal sealed class Network(int clients)
     /// <summary>The messages in flight on one link, in the order sent.</summary>
     public IReadOnlyList<Sent> On(int from, int to) => Link(from, to);
 
-    /// <summary>Records a message, and puts it in flight unless its recipient has crashed.</summary>
+    /// <summary>The message that a choice has delivered or could deliver.</summary>
+    public Sent Find(Choice delivery)
+    {
+        Index();
+        return _byDelivery[delivery];
+    }
+
+    /// <summary>The first copy of a message that a client has sent; null if it is new.</summary>
+    public Sent? Original(int from, Message message)
+    {
+        Index();
+        return _originals.GetValueOrDefault((from, message.To, message.Fields));
+    }
+
+    /// <summary>Records a message, and puts it in flight unless it is already lost.</summary>
     public void Post(Sent sent)
     {
         _sent.Add(sent);
@@ -33,6 +52,17 @@ internal sealed class Network(int clients)
     {
         sent.IsOpen = false;
         Link(sent.From, sent.To).Remove(sent);
+    }
+
+    // Most schedules never look a message up.
+    private void Index()
+    {
+        for (; _indexed < _sent.Count; _indexed++)
+        {
+            Sent sent = _sent[_indexed];
+            _byDelivery.Add(sent.Delivery, sent);
+            _originals.TryAdd((sent.From, sent.To, sent.Message?.Fields), sent);
+        }
     }
 
     private List<Sent> Link(int from, int to) => _open[((from - 1) * clients) + to - 1];

@@ -8,10 +8,14 @@ internal sealed class Outbox(string? requestLabel)
 {
     private readonly HashSet<(string Kind, long? Clock)> _sent = [];
     private readonly HashSet<(string Kind, long? Clock)> _requests = [];
+    private readonly HashSet<(int To, string Kind, long? Clock)> _sentTo = [];
     private long _granted = long.MinValue;
 
-    /// <summary>Whether no message of this kind and clock has been sent before. Other fields may change in a
+    /// <summary>Whether its recipient has been sent this kind and clock before. Other fields may change in a
     /// retransmission, such as a piggybacked acknowledgment.</summary>
+    public bool IsRetransmission(Message message) => _sentTo.Contains((message.To, message.Kind, message.Clock));
+
+    /// <summary>Whether nobody has been sent this kind and clock before.</summary>
     public bool IsNew(Message message) => !_sent.Contains((message.Kind, message.Clock));
 
     /// <summary>Whether a message is a request that has been recognized, or a copy of one.</summary>
@@ -36,6 +40,7 @@ internal sealed class Outbox(string? requestLabel)
     public void Record(IReadOnlyList<Message> send, IEnumerable<Message> request)
     {
         _sent.UnionWith(send.Select(message => (message.Kind, message.Clock)));
+        _sentTo.UnionWith(send.Select(message => (message.To, message.Kind, message.Clock)));
         _requests.UnionWith(request.Select(message => (message.Kind, message.Clock)));
     }
 

@@ -29,7 +29,7 @@ internal static class RequestLabel
         trial.Apply(new Choice(EventKind.Want, clients));
         trial.Apply(new Choice(EventKind.Want, 1));
         trial.FireTimers();
-        trial.Flush(sent => sent.To == clients);
+        trial.Drain.Flush(sent => sent.To == clients);
         trial.FireTimers();
         return labels.FirstOrDefault(label => Timestamps(label, clients) == 2 && Timestamps(label, 1) is 1 or 2);
 

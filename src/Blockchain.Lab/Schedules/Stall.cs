@@ -12,6 +12,9 @@ internal sealed record Stall(int Ticks, Func<int, int, bool> IsDown)
 
     private const int MaxRandomTicks = 320;
 
+    // Short stalls are many, and a backlog slows down the rest of each schedule.
+    private const int ShortStallGrowth = 256;
+
     /// <summary>How often the other links deliver meanwhile.</summary>
     public int Deliveries { get; init; } = 1;
 
@@ -47,10 +50,10 @@ internal sealed record Stall(int Ticks, Func<int, int, bool> IsDown)
         {
             foreach (Member member in trial.Members)
             {
-                trial.Apply(new Choice(EventKind.Tick, member.Id) { Ticks = Ticks / Deliveries });
+                trial.Pause(member, Ticks / Deliveries, Ticks < MaxTicks ? ShortStallGrowth : TickRun.MaxGrowth);
             }
 
-            trial.Flush(sent => !IsDown(sent.From, sent.To));
+            trial.Drain.Flush(sent => !IsDown(sent.From, sent.To));
         }
 
         foreach ((int from, int to) in trial.OnTheWay.Select(sent => (sent.From, sent.To)).Distinct().ToList())

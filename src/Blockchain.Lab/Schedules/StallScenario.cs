@@ -32,6 +32,7 @@ internal sealed class StallScenario
         trial.Settle(isFinal: false);
         trial.Apply(new Choice(EventKind.Want, first));
         script(scenario);
+        scenario.Exchange(_ => true); // The links heal before any holder leaves.
         trial.Settle(isFinal: false);
         scenario.RequestAll();
         trial.Settle();
@@ -99,10 +100,10 @@ internal sealed class StallScenario
 
     private void Exchange(Func<Sent, bool> arrives)
     {
-        _trial.Flush(arrives);
+        _trial.Drain.Flush(arrives);
         for (int round = 0; round < ExchangeRounds && _trial.FireTimers() && _trial.OnTheWay.Any(arrives); round++)
         {
-            _trial.Flush(arrives);
+            _trial.Drain.Flush(arrives);
         }
     }
 }

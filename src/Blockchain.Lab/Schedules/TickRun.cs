@@ -6,16 +6,15 @@ namespace Blockchain.Lab.Schedules;
 /// from an earlier one, so that a long run leaves few messages to deliver.</summary>
 internal sealed class TickRun
 {
+    /// <summary>The characters by which one tick's messages may grow in a run. The backlog of a node that queues a new
+    /// message on each timeout must not outgrow the limit on a response.</summary>
+    public const int MaxGrowth = 8_192;
+
     private const string Tick = """{"type":"tick"}""";
     private const int MaxBatch = 128;
 
     // Retransmissions can all differ, for example by a counter.
     private const int MaxMessagesPerLink = 16;
-
-    // The backlog of a node that queues a new message on each timeout must not outgrow the limit on a response. Short
-    // runs are many, so they add less.
-    private const int MinBacklogGrowth = 256;
-    private const int MaxBacklogGrowth = 8_192;
 
     private readonly int _allowedGrowth;
     private readonly List<Life> _lives = [];
@@ -24,7 +23,7 @@ internal sealed class TickRun
     private int? _firstBacklog;
     private bool _isOver;
 
-    private TickRun(int ticks) => _allowedGrowth = Math.Clamp(ticks, MinBacklogGrowth, MaxBacklogGrowth);
+    private TickRun(int maxGrowth) => _allowedGrowth = maxGrowth;
 
     /// <summary>The node's state after each tick.</summary>
     public IReadOnlyList<Life> Lives => _lives;
@@ -40,9 +39,9 @@ internal sealed class TickRun
 
     /// <summary>Runs a client's timer. The run ends early if the client enters or its program fails.</summary>
     /// <param name="untilSend">Whether to end soon after the client has sent something.</param>
-    public static TickRun Of(Nodes nodes, Member who, int ticks, bool untilSend)
+    public static TickRun Of(Nodes nodes, Member who, int ticks, bool untilSend, int maxGrowth)
     {
-        TickRun run = new(ticks);
+        TickRun run = new(maxGrowth);
         Life life = who.Life;
         while (!run._isOver && run._lives.Count < ticks && !(untilSend && run._send.Count > 0))
         {

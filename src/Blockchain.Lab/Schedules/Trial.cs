@@ -9,12 +9,10 @@ internal sealed class Trial
     /// <summary>The longest retransmission interval that the liveness check allows, in ticks.</summary>
     public const int MaxSilentTicks = 64;
 
-    private const int MostSteps = 1_000;
     private const int Choosable = 4;
 
-    // Several timer periods even for a node that sends on every tick.
-    private const int MaxTimerRounds = 4 * MaxSilentTicks;
-    private const int StepsPerPendingMessage = 10;
+    // A lossy link drops further copies of a message, or a node that retransmits on every input would flood it.
+    private const int MaxCopiesInFlight = 2;
 
     private readonly Nodes _nodes;
     private readonly Level _level;
@@ -22,7 +20,6 @@ internal sealed class Trial
     private readonly Member[] _members;
     private readonly Judge _judge;
     private string _fate = string.Empty;
-    private int _stepLimit;
 
     /// <summary>Begins anew.</summary>
     /// <param name="turns">For each client, how often it wants to enter, at most.</param>
@@ -36,7 +33,8 @@ internal sealed class Trial
         ];
         Network = new Network(Count);
         _judge = new Judge(level, _members, Network);
-        RenewStepLimit();
+        Drain = new Drain(this);
+        Drain.Renew();
         foreach (Member who in _members.Where(member => member.Life.Answer.Send.Count > 0))
         {
             Take(new Step(who.Id, EventKind.Start, "starts") { Lives = [who.Life] }, who.Life.Answer.Send);
@@ -80,9 +78,8 @@ internal sealed class Trial
     public bool IsDone => IsOver
         || (Sought is { } sought && (Breaches.ContainsKey(sought.Rule) || Steps.Count > sought.Steps));
 
-    /// <summary>Whether it has more steps than any that comes to an end. The limit suits a few requests per client, so
-    /// each further request restarts the count.</summary>
-    public bool IsOverdue => Steps.Count > _stepLimit;
+    /// <summary>Delivers its messages reliably.</summary>
+    public Drain Drain { get; }
 
     /// <summary>Whether <see cref="Settle"/> gave up because messages did not stop.</summary>
     public bool IsEndless { get; private set; }
@@ -163,9 +160,8 @@ internal sealed class Trial
     }
 
     /// <summary>The message that a choice delivers or loses, if any.</summary>
-    public Message? MessageOf(Choice choice) => choice.HasMessage
-        ? Network.All.FirstOrDefault(one => one.Delivery == choice with { Kind = EventKind.Deliver })?.Message
-        : null;
+    public Message? MessageOf(Choice choice) =>
+        choice.HasMessage ? Network.Find(choice with { Kind = EventKind.Deliver }).Message : null;
 
     /// <summary>Lets something happen.</summary>
     /// <param name="text">What the message says: where this one was not sent, another with the same words does. Null
@@ -205,16 +201,13 @@ internal sealed class Trial
         return true;
     }
 
-    /// <summary>Delivers the selected messages, including those that they cause.</summary>
-    public void Flush(Func<Sent, bool> isSelected)
+    /// <summary>Lets a stall's ticks pass at one client.</summary>
+    /// <param name="maxGrowth">See <see cref="TickRun.MaxGrowth"/>.</param>
+    public void Pause(Member who, int ticks, int maxGrowth)
     {
-        RenewStepLimit();
-        for (int index = 0; index < Network.All.Count && !IsOverdue; index++)
+        if (!IsOver)
         {
-            if (Network.All[index] is { IsOpen: true } sent && isSelected(sent))
-            {
-                Apply(sent.Delivery);
-            }
+            Tick(who, ticks, untilSend: false, maxGrowth);
         }
     }
 
@@ -240,8 +233,13 @@ internal sealed class Trial
         }
 
         int made = Choices.Count;
-        (SettledFrom, IsEndless) = (Steps.Count, false);
-        Drain();
+        SettledFrom = Steps.Count;
+        IsEndless = !Drain.Run();
+        if (IsEndless)
+        {
+            _judge.Endless(Steps, isTimer: !Drain.IsOverdue);
+        }
+
         bool isDrained = !IsDone;
         if (isDrained)
         {
@@ -254,38 +252,6 @@ internal sealed class Trial
         }
     }
 
-    private void Drain()
-    {
-        RenewStepLimit();
-        for (int rounds = 0; !IsDone;)
-        {
-            if (IsOverdue || rounds > MaxTimerRounds)
-            {
-                IsEndless = true;
-                _judge.Endless(Steps, isTimer: !IsOverdue);
-                return;
-            }
-
-            if (Possible(isEnding: true) is [var next, ..])
-            {
-                rounds = next.Kind == EventKind.Leave ? 0 : rounds;
-                Apply(next);
-            }
-            else if ((IsAnyWaiting || _level.Checks.HasFlag(Checks.Liveness)) && FireTimers())
-            {
-                rounds++;
-                RenewStepLimit();
-            }
-            else
-            {
-                return;
-            }
-        }
-    }
-
-    private void RenewStepLimit() => _stepLimit = Steps.Count + (MostSteps * (Count <= 3 ? 1 : Count * Count / 2))
-        + (StepsPerPendingMessage * Math.Min(MostSteps, Network.Pending));
-
     private bool Happens(Choice choice, Member who, Sent? got)
     {
         switch (choice.Kind)
@@ -295,8 +261,8 @@ internal sealed class Trial
                 who.State = MemberState.Waiting;
                 who.Wait = new Wait(Steps.Count + 1);
                 who.IsPrompt = false;
-                who.Unstamped.Clear();
-                RenewStepLimit();
+                who.Answers.Clear();
+                Drain.Renew();
                 who.Pays = _level.HasLedger
                     ? new DuePayment((who.Id % Count) + 1, 3 + (((who.Id * 5) + (who.Turns * 4)) % 9))
                     : null;
@@ -343,9 +309,9 @@ internal sealed class Trial
             Network.Remove(got);
         }
 
+        string? again = got.HasArrived ? " again" : choice.Kind == EventKind.Repeat ? " (duplicated)" : null;
         got.HasArrived = true;
         who.Hear(got);
-        string again = choice.Kind == EventKind.Repeat ? " (duplicated)" : string.Empty;
         return got.Message is { } message
             ? Give(
                 choice, who, $$"""{"type":"message","from":{{got.From}}{{message.Fields}}}""",
@@ -369,9 +335,9 @@ internal sealed class Trial
         }
     }
 
-    private void Tick(Member who, int ticks, bool untilSend)
+    private void Tick(Member who, int ticks, bool untilSend, int maxGrowth = TickRun.MaxGrowth)
     {
-        TickRun run = TickRun.Of(_nodes, who, ticks, untilSend);
+        TickRun run = TickRun.Of(_nodes, who, ticks, untilSend, maxGrowth);
         IReadOnlyList<Life> lives = run.Lives;
         IsStallCutShort |= run.IsCutShort && ticks == Stall.MaxTicks;
 
@@ -434,9 +400,9 @@ internal sealed class Trial
     private Sent Send(Step step, Member who, Message message, int place)
     {
         bool isRequest = who.Outbox.IsRequest(message);
-        Sent? source = step.Kind == EventKind.Tick
-            ? Network.All.FirstOrDefault(one => one.From == who.Id && message.IsCopyOf(one.Message))
-            : step.Got;
+        Sent? source = step.Kind == EventKind.Tick ? Network.Original(who.Id, message) : step.Got;
+        bool isSurplus = _level.HasLoss
+            && Network.On(who.Id, message.To).Count(one => message.IsCopyOf(one.Message)) >= MaxCopiesInFlight;
         Token? about = isRequest ? new Token(message.Clock!.Value, who.Id) : source?.About ?? who.Own;
         return new Sent(who.Id, message.To, message, about ?? new Token(0, who.Id), Steps.Count + 1)
         {
@@ -444,7 +410,7 @@ internal sealed class Trial
             Place = place,
             IsRequest = isRequest,
             Over = who.Over,
-            IsOpen = _members[message.To - 1].State != MemberState.Gone,
+            IsOpen = _members[message.To - 1].State != MemberState.Gone && !isSurplus,
         };
     }
 

@@ -52,7 +52,7 @@ internal sealed record Workload(int Hold, int Pause, int Stagger, bool IsReverse
                 trial.FireTimers();
             }
 
-            if (trial.IsOverdue || (trial.IsQuiet && trial.IsAnyWaiting))
+            if (trial.Drain.IsOverdue || (trial.IsQuiet && trial.IsAnyWaiting))
             {
                 trial.Settle();
                 return;

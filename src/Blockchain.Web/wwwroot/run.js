@@ -388,6 +388,9 @@ export class Run extends History {
         copies.arrows = pairCopies(copies, this.#isWhole).map((ends, i) => before[i]?.t === ends.t
             ? Object.assign(before[i], ends)
             : { ...ends, key: `${this.#keyOf(message)} ${ends.t} ${i}`, kind, from, to, token, epoch, clock });
+        if (message.lost) {
+            copies.arrows[0].isLost = true;
+        }
         before.filter((arrow, i) => arrow !== copies.arrows[i])
             .forEach(arrow => this.messages.splice(this.messages.lastIndexOf(arrow), 1));
         copies.arrows.filter((arrow, i) => arrow !== before[i]).forEach(arrow => insert(this.messages, arrow));

@@ -15,6 +15,7 @@ public sealed class ExplanationTests
     [InlineData("lamport selective acks-acks", "loss", "all", "answers \"ack\" with \"ack\"", "timer still")]
     [InlineData("lamport selective releases-once", "loss", "all", "Every copy of \"release", "it may enter")]
     [InlineData("agrawala plain misses-replies", "exclusion", "all", "\"reply\" without a clock", "has no message")]
+    [InlineData("lamport selective ignores-clocks", "exclusion", "all", "that is later than", "\"ack\"")]
     public void A_hint_fits_the_mistake(string node, string level, string checks, string right, string wrong) =>
         Corpus.Grade(node, Corpus.LevelOf(level, checks), FewSeeds).Cause.Should().Contain(right).And.NotContain(wrong);
 

@@ -30,6 +30,7 @@ public sealed class MistakeTests
     /// <param name="fails">At which levels it fails, by which rule, in how many steps; it passes all others.</param>
     /// <param name="changes">What stands there when it is right, and what instead, in turns.</param>
     [ProgramTheory("python3")]
+    [Trait("Stage", "lab")]
     [InlineData(
         "does not wait for replies",
         "exclusion Exclusion 2, ledger Exclusion 2, crash Exclusion 2, reorder Exclusion 2, loss Exclusion 2",
@@ -44,23 +45,23 @@ public sealed class MistakeTests
         Least, "mine is not None and mine[0] == min(queue)[0]")]
     [InlineData(
         "ignores the clocks of others",
-        "exclusion Progress 3, ledger Progress 3, crash Progress 3, reorder Progress 5, loss Progress 5",
+        "exclusion Progress 3, ledger Progress 3, crash Progress 3, reorder Progress 5, loss Progress 7",
         Clock, "clock + 1")]
     [InlineData(
         "replies with the clock of the request",
-        "exclusion Progress 3, ledger Progress 3, crash Progress 3, reorder Progress 5, loss Progress 5",
+        "exclusion Progress 3, ledger Progress 3, crash Progress 3, reorder Progress 5, loss Progress 7",
         Reply, Echo)]
     [InlineData(
         "ignores releases",
-        "exclusion Progress 8, ledger Progress 8, crash Progress 8, reorder Progress 13, loss Progress 13",
+        "exclusion Progress 8, ledger Progress 8, crash Progress 8, reorder Progress 13, loss Progress 15",
         Release, "pass\n        chain")]
     [InlineData(
         "counts replies, and never anew",
-        "exclusion Exclusion 10, ledger Exclusion 10, crash Exclusion 10, reorder Exclusion 12, loss Exclusion 10",
+        "exclusion Exclusion 10, ledger Exclusion 10, crash Exclusion 10, reorder Exclusion 12, loss Exclusion 12",
         Heard, Count, Later, Enough)]
     [InlineData(
         "counts replies, and ignores clocks",
-        "exclusion Exclusion 11, ledger Exclusion 11, crash Clock 6, reorder Order 9",
+        "exclusion Exclusion 11, ledger Exclusion 11, crash Exclusion 9, reorder Exclusion 16, loss Exclusion 11",
         Heard, Count, Later, Enough, Want, Anew, Clock, "clock + 1")]
     // Nobody is ever inside with another: the link keeps order, so a reply still comes after every older request. Only
     // the rule for clocks is broken, and that is not judged where messages overtake each other.
@@ -70,7 +71,7 @@ public sealed class MistakeTests
         Heard, Count, Later, Enough, Want, Anew, Reply, Echo)]
     [InlineData(
         "forgets a reply that it held back",
-        "exclusion Progress 7, ledger Progress 7, crash Progress 7, reorder Progress 11, loss Progress 11",
+        "exclusion Progress 7, ledger Progress 7, crash Progress 7, reorder Progress 11, loss Progress 13",
         Heard, Count, Later, Enough, Want, Anew, Reply,
         Reply + " if mine is None or mine > (event[\"clock\"], event[\"from\"]) else []")]
     [InlineData(
@@ -117,7 +118,7 @@ public sealed class MistakeTests
         "takes out the least at a release", 22, "crash Progress 14",
         Release, "queue.remove(min(queue))\n        chain")]
     [InlineData(
-        "counts replies, and ignores clocks", 73, "loss Exclusion 18",
+        "counts replies, and ignores clocks", 73, "loss Exclusion 11",
         Heard, Count, Later, Enough, Want, Anew, Clock, "clock + 1")]
     public void Some_mistakes_take_three_clients(string mistake, int seed, string fails, params string[] changes)
     {

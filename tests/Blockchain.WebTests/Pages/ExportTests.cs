@@ -53,6 +53,20 @@ public sealed class ExportTests(Chromium browser) : IDisposable
     }
 
     [BrowserFact]
+    public async Task A_message_that_the_lab_loses_is_not_drawn_in_flight()
+    {
+        TracedMessage sent = new("REQUEST", 1, 2, Request) { Epoch = 1, Seq = 1 };
+        ClientStep step = new(1, 1, null, [sent, sent with { Seq = 2, IsLost = true }], []);
+        string[] trace = [.. Trace("lab", step), TraceJson.Write(new ClientStep(101, 2, sent, [], []))];
+        await File.WriteAllTextAsync(PathOf("lab.html"), StandalonePage.OfTrace("Lost", trace));
+
+        await using Tab tab = await browser.OpenAsync(new Uri(PathOf("lab.html")));
+
+        await Microsoft.Playwright.Assertions.Expect(tab.Page.Locator("g.lost")).ToHaveCountAsync(1);
+        tab.Complaints.Should().BeEmpty();
+    }
+
+    [BrowserFact]
     public async Task The_lesson_site_plays_both_networks_from_files_under_one_megabyte()
     {
         await using Tab tab = await browser.OpenAsync(

@@ -226,6 +226,11 @@ public static class TraceJson
             writer.WriteBoolean("relayed", true);
         }
 
+        if (message.IsLost)
+        {
+            writer.WriteBoolean("lost", true);
+        }
+
         if (message.IsSentAhead)
         {
             writer.WriteBoolean("ahead", true);

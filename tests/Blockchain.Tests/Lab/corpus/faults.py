@@ -53,6 +53,12 @@ class MissesReplies(Agrawala):
         pass
 
 
+class IgnoresClocks(Lock):
+    """Does not raise its clock to that of a message."""
+    def observe(self, clock):
+        pass
+
+
 class FixedPriority(Coordinator):
     """Always serves the lowest client number first."""
     def grant(self):
@@ -164,6 +170,15 @@ class Lease(Lamport):
         super().on_tick(event)
         if self.waiting and not self.is_first() and self.ticks_waited % self.limit == 0:
             del self.queue[min(self.queue, key=self.queue.get)]
+
+
+class ReleasesAfter(Lock):
+    """Lets the others in after holding the lock for too long."""
+    def on_tick(self, event):
+        super().on_tick(event)
+        if self.holding and self.ticks_waited >= self.limit:
+            self.holding = False
+            self.release()
 
 
 class PresumesDead(Selective):

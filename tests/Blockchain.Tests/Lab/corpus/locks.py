@@ -151,15 +151,22 @@ class Agrawala(Timestamped):
 
 class Polling(Agrawala):
     """Repeats its request until it is answered and ignores stale replies, so it tolerates loss by itself."""
+    period = 1
 
     def on_tick(self, event):
         super().on_tick(event)
-        for who in sorted(self.missing):
-            self.send(who, "request", clock=self.stamp)
+        if self.ticks_waited % self.period == 0:
+            for who in sorted(self.missing):
+                self.send(who, "request", clock=self.stamp)
 
     def on_reply(self, message):
         if message["answers"] == self.stamp:
             super().on_reply(message)
+
+
+class SlowPolling(Polling):
+    """Over a reliable transport, its repeated requests pile up during an outage."""
+    period = 10
 
 
 class Coordinator(Lock):

@@ -152,6 +152,13 @@ class ResendOnWant(Selective):
         return cause == "want" or super().is_due(packet, cause)
 
 
+class ResendAlways(Selective):
+    """Repeats everything unacknowledged on every input."""
+
+    def is_due(self, packet, cause):
+        return True
+
+
 class OnTicks(Selective):
     """Sends nothing but acks between ticks."""
 
