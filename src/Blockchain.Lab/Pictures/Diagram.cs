@@ -56,7 +56,8 @@ internal static class Diagram
         yield return step.What;
         foreach (IGrouping<string, Sent> same in step.Out.GroupBy(one => one.Name))
         {
-            yield return $"  sends {same.Key} to {string.Join(", ", same.Select(one => one.To))}";
+            IEnumerable<string> recipients = same.Select(one => one.IsSurplus ? $"{one.To} (lost)" : $"{one.To}");
+            yield return $"  sends {same.Key} to {string.Join(", ", recipients)}";
         }
 
         if (step.IsEntry)

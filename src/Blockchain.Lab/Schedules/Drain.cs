@@ -5,15 +5,17 @@ internal sealed class Drain(Trial trial)
 {
     private const int MaxSteps = 1_000;
     private const int StepsPerMessage = 10;
+    private const int MaxPendingGrowth = 5_000;
 
     // Several timer periods even for a node that sends on every tick.
     private const int MaxTimerRounds = 4 * Trial.MaxSilentTicks;
 
     private int _stepLimit;
+    private int _pendingLimit;
     private bool _isFlooded;
 
-    /// <summary>Whether more steps have passed since <see cref="Renew"/> than any finite exchange needs.</summary>
-    public bool IsOverdue => trial.Steps.Count > _stepLimit;
+    /// <summary>Whether the steps or messages since <see cref="Renew"/> exceed those of any finite exchange.</summary>
+    public bool IsOverdue => trial.Steps.Count > _stepLimit || trial.Network.Pending > _pendingLimit;
 
     private bool ChecksLiveness => trial.Level.Checks.HasFlag(Checks.Liveness);
 
@@ -22,6 +24,7 @@ internal sealed class Drain(Trial trial)
     public void Renew(int queued = 0)
     {
         int forGroup = MaxSteps * (trial.Count <= 3 ? 1 : trial.Count * trial.Count / 2);
+        _pendingLimit = trial.Network.Pending + MaxPendingGrowth;
         _stepLimit = trial.Steps.Count + forGroup
             + (StepsPerMessage * (Math.Min(MaxSteps, trial.Network.Pending) + queued));
     }

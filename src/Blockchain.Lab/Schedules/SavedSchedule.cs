@@ -29,6 +29,11 @@ public sealed partial class SavedSchedule
         {
             throw new FormatException($"its schedule has a run of ticks outside 1..{Stall.MaxTicks}");
         }
+
+        if (content.MaxCopies < 1)
+        {
+            throw new FormatException("its schedule allows no message on a link");
+        }
     }
 
     /// <summary>The level and properties that the schedule was found with.</summary>
@@ -72,12 +77,14 @@ public sealed partial class SavedSchedule
             .. trial.Choices.Select(one => new Event(
                 JsonNamingPolicy.CamelCase.ConvertName($"{one.Kind}"), one.Client, one.From, one.Cause, one.Place,
                 trial.MessageOf(one)?.Kind, one.Ticks > 1 ? one.Ticks : null)),
-        ]));
+        ],
+        trial.MaxCopies));
 
     /// <summary>Applies each event that is still possible, then lets the run finish on a reliable network.</summary>
     internal (Trial Trial, int Applied) Play(Search search)
     {
         Trial trial = search.Begin(Search.Unlimited(_content.Clients));
+        trial.MaxCopies = _content.MaxCopies;
         Dictionary<int, int> positions = [];
         foreach ((int index, Event saved) in _content.Events.Index().TakeWhile(_ => !trial.IsOver))
         {
@@ -111,7 +118,7 @@ public sealed partial class SavedSchedule
 
     private sealed record Header(Content? Schedule = null);
 
-    private sealed record Content(string Level, string Checks, int Clients, Event[] Events);
+    private sealed record Content(string Level, string Checks, int Clients, Event[] Events, int? MaxCopies = null);
 
     private sealed record Event(
         string Kind, int Client, int From, int Cause, int Place, string? Message,

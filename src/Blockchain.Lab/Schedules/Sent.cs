@@ -36,6 +36,9 @@ internal sealed class Sent(int from, int to, Message? message, Token about, int 
     /// <summary>Whether it has been delivered at least once.</summary>
     public bool HasArrived { get; set; }
 
+    /// <summary>Whether it was dropped at once; see <see cref="Trial.MaxCopies"/>.</summary>
+    public bool IsSurplus { get; init; }
+
     /// <summary>Whether it has not arrived, and never will.</summary>
     public bool IsLost => !IsOpen && !HasArrived;
 

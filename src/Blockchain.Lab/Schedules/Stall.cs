@@ -12,14 +12,16 @@ internal sealed record Stall(int Ticks, Func<int, int, bool> IsDown)
 
     private const int MaxRandomTicks = 320;
 
-    // Short stalls are many, and a backlog slows down the rest of each schedule.
-    private const int ShortStallGrowth = 256;
+    // Random stalls are many, and a backlog slows down the rest of each schedule.
+    private const int MaxRandomGrowth = 256;
 
     /// <summary>How often the other links deliver meanwhile.</summary>
     public int Deliveries { get; init; } = 1;
 
     /// <summary>Whether messages on the links that are down arrive afterward, instead of being lost.</summary>
     public bool IsDelay { get; init; }
+
+    private int MaxGrowth { get; init; } = TickRun.MaxGrowth;
 
     /// <summary>A stall of no link, one link, a client's links or all links.</summary>
     public static Stall Random(Prng prng, int clients)
@@ -40,6 +42,7 @@ internal sealed record Stall(int Ticks, Func<int, int, bool> IsDown)
         {
             Deliveries = prng.Between(1, 3),
             IsDelay = prng.PerMille(300),
+            MaxGrowth = MaxRandomGrowth,
         };
     }
 
@@ -50,7 +53,7 @@ internal sealed record Stall(int Ticks, Func<int, int, bool> IsDown)
         {
             foreach (Member member in trial.Members)
             {
-                trial.Pause(member, Ticks / Deliveries, Ticks < MaxTicks ? ShortStallGrowth : TickRun.MaxGrowth);
+                trial.Pause(member, Ticks / Deliveries, MaxGrowth);
             }
 
             trial.Drain.Flush(sent => !IsDown(sent.From, sent.To));

@@ -8,10 +8,14 @@ internal sealed class StallScenario
     private const int ExchangeRounds = 8;
     private const int Polls = 128;
 
+    private const int ProbeTicks = 256;
+    private const int MaxBacklogMessages = 2_000;
+
     private readonly Trial _trial;
     private readonly int _first;
+    private readonly int _ticks;
 
-    private StallScenario(Trial trial, int first) => (_trial, _first) = (trial, first);
+    private StallScenario(Trial trial, int first, int ticks) => (_trial, _first, _ticks) = (trial, first, ticks);
 
     /// <summary>The scenarios.</summary>
     public static IReadOnlyList<Action<StallScenario>> All { get; } =
@@ -24,11 +28,26 @@ internal sealed class StallScenario
         scenario => scenario.HoldOnWorkingLinks(),
     ];
 
+    /// <summary>The longest outage whose backlog the node can work off in reasonable time. Most nodes have none, but
+    /// one that repeats its request over a reliable transport queues messages all along, and may not show them.
+    /// </summary>
+    public static int AffordableTicks(Search search)
+    {
+        Trial shorter = Run(search, scenario => scenario.LoseRequests(), search.MinClients, 1, ProbeTicks);
+        Trial longer = Run(search, scenario => scenario.LoseRequests(), search.MinClients, 1, 2 * ProbeTicks);
+        int extra = (longer.Messages - shorter.Messages) / (search.MinClients - 1);
+        return extra <= 0 || longer.IsOver
+            ? Stall.MaxTicks
+            : Math.Clamp(ProbeTicks * MaxBacklogMessages / extra, ProbeTicks, Stall.MaxTicks);
+    }
+
     /// <summary>Runs a scenario, and then checks that everyone can still get the lock.</summary>
     /// <param name="first">The client that requests first, and whose links fail.</param>
-    public static void Run(Action<StallScenario> script, Trial trial, int first)
+    /// <param name="ticks">The length of the outage.</param>
+    public static Trial Run(Search search, Action<StallScenario> script, int clients, int first, int ticks)
     {
-        StallScenario scenario = new(trial, first);
+        Trial trial = search.Begin(Search.Unlimited(clients));
+        StallScenario scenario = new(trial, first, ticks);
         trial.Settle(isFinal: false);
         trial.Apply(new Choice(EventKind.Want, first));
         script(scenario);
@@ -36,6 +55,7 @@ internal sealed class StallScenario
         trial.Settle(isFinal: false);
         scenario.RequestAll();
         trial.Settle();
+        return trial;
     }
 
     private void LoseRequests()
@@ -66,7 +86,7 @@ internal sealed class StallScenario
         HashSet<string> request = [.. _trial.OnTheWay.Select(sent => sent.Name)];
         RequestAll();
         Exchange(sent => sent.From != _first || !request.Contains(sent.Name));
-        new Stall(Stall.MaxTicks, (from, _) => from == _first).Run(_trial);
+        new Stall(_ticks, (from, _) => from == _first).Run(_trial);
     }
 
     // A node may count refusals instead of ticks.
@@ -95,7 +115,7 @@ internal sealed class StallScenario
     private void Disconnect(Func<int, int, bool> isDown)
     {
         Exchange(sent => !isDown(sent.From, sent.To));
-        new Stall(Stall.MaxTicks, isDown).Run(_trial);
+        new Stall(_ticks, isDown).Run(_trial);
     }
 
     private void Exchange(Func<Sent, bool> arrives)

@@ -11,9 +11,6 @@ internal sealed class Trial
 
     private const int Choosable = 4;
 
-    // A lossy link drops further copies of a message, or a node that retransmits on every input would flood it.
-    private const int MaxCopiesInFlight = 2;
-
     private readonly Nodes _nodes;
     private readonly Level _level;
     private readonly int[] _turns;
@@ -43,6 +40,10 @@ internal sealed class Trial
 
     /// <summary>The messages.</summary>
     public Network Network { get; }
+
+    /// <summary>A lossy link with this many copies of a message drops those of later steps, or a node that retransmits
+    /// on every input would flood it. Null for no limit, as in schedules that were saved without one.</summary>
+    public int? MaxCopies { get; set; } = 2;
 
     /// <summary>How many clients there are.</summary>
     public int Count => _members.Length;
@@ -87,7 +88,7 @@ internal sealed class Trial
     /// <summary>The number of steps before the network became reliable for the last time.</summary>
     public int SettledFrom { get; private set; }
 
-    /// <summary>Whether a stall of the greatest length ended early; see <see cref="TickRun.IsCutShort"/>.</summary>
+    /// <summary>Whether a run of ticks ended early; see <see cref="TickRun.IsCutShort"/>.</summary>
     public bool IsStallCutShort { get; private set; }
 
     /// <summary>Whether a request is pending.</summary>
@@ -339,7 +340,7 @@ internal sealed class Trial
     {
         TickRun run = TickRun.Of(_nodes, who, ticks, untilSend, maxGrowth);
         IReadOnlyList<Life> lives = run.Lives;
-        IsStallCutShort |= run.IsCutShort && ticks == Stall.MaxTicks;
+        IsStallCutShort |= run.IsCutShort;
 
         // The run continues the client's last one if nothing has happened anywhere since that began.
         int earlier = Steps.FindLastIndex(step => step.Client == who.Id || !step.IsIdle);
@@ -402,13 +403,14 @@ internal sealed class Trial
         bool isRequest = who.Outbox.IsRequest(message);
         Sent? source = step.Kind == EventKind.Tick ? Network.Original(who.Id, message) : step.Got;
         bool isSurplus = _level.HasLoss
-            && Network.On(who.Id, message.To).Count(one => message.IsCopyOf(one.Message)) >= MaxCopiesInFlight;
+            && Network.On(who.Id, message.To).Count(one => message.IsCopyOf(one.Message)) >= MaxCopies;
         Token? about = isRequest ? new Token(message.Clock!.Value, who.Id) : source?.About ?? who.Own;
         return new Sent(who.Id, message.To, message, about ?? new Token(0, who.Id), Steps.Count + 1)
         {
             Cause = step.Kind == EventKind.Start ? Choice.Start : Choices.Count,
             Place = place,
             IsRequest = isRequest,
+            IsSurplus = isSurplus,
             Over = who.Over,
             IsOpen = _members[message.To - 1].State != MemberState.Gone && !isSurplus,
         };

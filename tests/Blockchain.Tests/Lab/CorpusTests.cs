@@ -35,6 +35,12 @@ public sealed class CorpusTests
 
         string text = Grades.Text(verdict, isExplained: true);
         (verdict.Broken?.ToString().ToLowerInvariant() ?? "passed").Should().BeOneOf(expected.Split(','), "{0}", text);
+        if (verdict.Broken is null && level.HasLoss)
+        {
+            bool hasBacklog = node.Contains("polling") && !node.Contains("plain");
+            verdict.Summary.Contains("outages could not be checked in full").Should().Be(hasBacklog, "{0}", text);
+        }
+
         if (verdict.Replay is { } saved)
         {
             verdict.Steps.Should().BeLessThanOrEqualTo(MaxSteps, "{0}", text);

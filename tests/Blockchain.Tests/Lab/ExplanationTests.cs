@@ -81,6 +81,23 @@ public sealed class ExplanationTests
         Corpus.Replay("polling plain", header).Broken.Should().BeNull();
     }
 
+    [ProgramTheory("python3")]
+    [InlineData("", "6 of 6")]
+    [InlineData("\"maxCopies\":2,", "5 of 6")]
+    public void A_link_drops_a_third_copy_only_if_the_saved_schedule_says_so(string limit, string applied)
+    {
+        const string Want = """{"kind":"want","client":1,"from":0,"cause":0,"place":0,"message":null}""";
+        const string Tick = """{"kind":"tick","client":1,"from":0,"cause":0,"place":0,"message":null}""";
+        const string Deliver = """{"kind":"deliver","client":2,"from":1,"cause":0,"place":0,"message":"request"}""";
+        string events = string.Join(',', Want, Tick, Tick, Deliver, Deliver, Deliver);
+
+        Verdict verdict = Corpus.Replay(
+            "polling plain",
+            $$$"""{"schedule":{"level":"loss","checks":"all","clients":2,{{{limit}}}"events":[{{{events}}}]}}""");
+
+        verdict.Summary.Should().Contain(applied);
+    }
+
     [Theory]
     [InlineData(0)]
     [InlineData(Stall.MaxTicks + 1)]

@@ -67,7 +67,7 @@ public sealed class MistakeTests
     // the rule for clocks is broken, and that is not judged where messages overtake each other.
     [InlineData(
         "counts replies that say nothing",
-        "exclusion Clock 7, ledger Clock 7, crash Clock 5",
+        "exclusion Clock 7, ledger Clock 7, crash Clock 7",
         Heard, Count, Later, Enough, Want, Anew, Reply, Echo)]
     [InlineData(
         "forgets a reply that it held back",
