@@ -22,7 +22,6 @@ internal sealed class LevelRun : IDisposable
     private Counterexample? _failure;
     private string? _remark;
     private ulong _seedsDone;
-    private int _stallTicks;
     private bool _isStallCutShort;
 
     public LevelRun(Func<INode> start, Level level, GradingOptions options, CancellationToken cancel)
@@ -116,10 +115,8 @@ internal sealed class LevelRun : IDisposable
             }
         }
 
-        if (_level.HasLoss && _failure is not { Trial.IsOver: true })
+        if (_level.HasLoss)
         {
-            _stallTicks = StallScenario.AffordableTicks(_search);
-
             // Both roles, because algorithms favor a client by its number.
             RunStalls(_options.Clients ?? Search.Few, first: 1);
             RunStalls(_options.Clients ?? Search.Many, first: _options.Clients ?? Search.Many);
@@ -142,9 +139,9 @@ internal sealed class LevelRun : IDisposable
         foreach (var scenario in StallScenario.All.TakeWhile(_ => _failure is not { Trial.IsOver: true }))
         {
             _nodes.Forget();
-            Trial trial = StallScenario.Run(_search, scenario, clients, first, _stallTicks);
+            Trial trial = StallScenario.Run(_search, scenario, clients, first, _search.StallTicks());
             _totals.StalledSchedules++;
-            _isStallCutShort |= trial.IsStallCutShort || _stallTicks < Stall.MaxTicks;
+            _isStallCutShort |= trial.IsStallCutShort || _search.StallTicks() < Stall.MaxTicks;
             if (IsWorse(trial))
             {
                 _failure = new Counterexample(trial, ShortestFound) { CanShrink = true };
@@ -261,7 +258,7 @@ internal sealed class LevelRun : IDisposable
             + $"{string.Join('/', costs.Keys)} clients{seeds}; {string.Join('/', costs.Values)} messages per entry "
             + $"(Lamport: {string.Join('/', costs.Keys.Select(clients => 3 * (clients - 1)))}){checks}"
             + (_totals.FairSchedules > 0 ? $"; no starvation in {_totals.FairSchedules} fair schedules" : null)
-            + (_totals.StalledSchedules > 0 ? $"; outages of up to {_stallTicks:n0} ticks" : null)
+            + (_totals.StalledSchedules > 0 ? $"; outages of up to {_search.StallTicks():n0} ticks" : null)
             + (_totals.Complete ? null : "; the search was not exhaustive")
             + (gap is null ? null : $"; {gap}");
         return new Verdict(_level, summary) { SeedText = seeds, Remark = _remark, Searched = _totals, Unchecked = gap };

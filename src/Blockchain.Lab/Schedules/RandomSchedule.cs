@@ -27,16 +27,15 @@ internal sealed class RandomSchedule
     private int Stride => _trial.Count + 1;
 
     /// <summary>Runs a seed to its end or to a broken rule.</summary>
-    /// <param name="begin">Creates a trial with this many requests for each client.</param>
-    public static Trial Run(ulong seed, Func<int, Trial> begin)
+    public static Trial Run(Search search, ulong seed, int clients)
     {
         Prng prng = new(seed);
-        Trial trial = begin(prng.Between(1, Search.MostTurns));
+        Trial trial = search.Begin(Search.Each(clients, prng.Between(1, Search.MostTurns)));
         RandomSchedule schedule = new(trial, prng);
         bool hasStall = trial.Level.HasLoss && seed % StallInterval == 0;
         if (hasStall)
         {
-            Stall stall = Stall.Random(prng, trial.Count);
+            Stall stall = Stall.Random(prng, clients, search.StallTicks());
             schedule.Advance(prng.Between(0, 8 * trial.Count * trial.Count), awaitsTimers: true);
             schedule.Advance(prng.Between(0, 8 * trial.Count), awaitsTimers: false, stall);
             stall.Run(trial);

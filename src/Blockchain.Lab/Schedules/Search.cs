@@ -22,6 +22,7 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
 
     private string? _requestLabel;
     private bool _isProbed;
+    private int? _stallTicks;
 
     /// <summary>The smallest group that a counterexample may be reduced to.</summary>
     public int MinClients { get; init; } = Few;
@@ -73,6 +74,13 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
         return grave ?? light;
     }
 
+    /// <summary>The longest stall for this node, which the first call measures.</summary>
+    public int StallTicks()
+    {
+        _stallTicks ??= StallScenario.AffordableTicks(this);
+        return _stallTicks.Value;
+    }
+
     /// <summary>Starts a schedule.</summary>
     public Trial Begin(int[] turns, (Rule Rule, int Steps)? sought = null)
     {
@@ -86,7 +94,7 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
     }
 
     /// <summary>The world of a seed, to its end or to a broken rule.</summary>
-    public Trial Run(ulong seed, int clients) => RandomSchedule.Run(seed, turns => Begin(Each(clients, turns)));
+    public Trial Run(ulong seed, int clients) => RandomSchedule.Run(this, seed, clients);
 
     /// <summary>Runs a workload to its end or to a broken rule.</summary>
     public Trial Run(Workload workload, int clients)

@@ -24,7 +24,8 @@ internal sealed record Stall(int Ticks, Func<int, int, bool> IsDown)
     private int MaxGrowth { get; init; } = TickRun.MaxGrowth;
 
     /// <summary>A stall of no link, one link, a client's links or all links.</summary>
-    public static Stall Random(Prng prng, int clients)
+    /// <param name="longest">The longest stall for this node. This one is shortened in proportion.</param>
+    public static Stall Random(Prng prng, int clients, int longest)
     {
         int one = prng.Between(1, clients);
         int other = ((one + prng.Between(0, clients - 2)) % clients) + 1;
@@ -38,7 +39,8 @@ internal sealed record Stall(int Ticks, Func<int, int, bool> IsDown)
             (from, to) => from == one || to == one,
             (_, _) => true,
         ];
-        return new Stall(prng.Between(Trial.MaxSilentTicks, MaxRandomTicks), prng.Pick(shapes))
+        int ticks = prng.Between(Trial.MaxSilentTicks, MaxRandomTicks) * longest / MaxTicks;
+        return new Stall(ticks, prng.Pick(shapes))
         {
             Deliveries = prng.Between(1, 3),
             IsDelay = prng.PerMille(300),
@@ -53,7 +55,7 @@ internal sealed record Stall(int Ticks, Func<int, int, bool> IsDown)
         {
             foreach (Member member in trial.Members)
             {
-                trial.Pause(member, Ticks / Deliveries, MaxGrowth);
+                trial.Pause(member, Math.Max(1, Ticks / Deliveries), MaxGrowth);
             }
 
             trial.Drain.Flush(sent => !IsDown(sent.From, sent.To));
