@@ -120,6 +120,10 @@ internal sealed class LevelRun : IDisposable
             // Both roles, because algorithms favor a client by its number.
             RunStalls(_options.Clients ?? Search.Few, first: 1);
             RunStalls(_options.Clients ?? Search.Many, first: _options.Clients ?? Search.Many);
+            if (_failure is not { Trial.IsOver: true } && _search.Backlog().Failure is { } probed)
+            {
+                _failure = new Counterexample(probed, ShortestFound) { CanShrink = true };
+            }
         }
 
         if (_level.Checks.HasFlag(Checks.Liveness))
@@ -139,9 +143,9 @@ internal sealed class LevelRun : IDisposable
         foreach (var scenario in StallScenario.All.TakeWhile(_ => _failure is not { Trial.IsOver: true }))
         {
             _nodes.Forget();
-            Trial trial = StallScenario.Run(_search, scenario, clients, first, _search.StallTicks());
+            Trial trial = StallScenario.Run(_search, scenario, clients, first, _search.Backlog().StallTicks);
             _totals.StalledSchedules++;
-            _isStallCutShort |= trial.IsStallCutShort || _search.StallTicks() < Stall.MaxTicks;
+            _isStallCutShort |= trial.IsStallCutShort || _search.Backlog().StallTicks < Stall.MaxTicks;
             if (IsWorse(trial))
             {
                 _failure = new Counterexample(trial, ShortestFound) { CanShrink = true };
@@ -258,7 +262,7 @@ internal sealed class LevelRun : IDisposable
             + $"{string.Join('/', costs.Keys)} clients{seeds}; {string.Join('/', costs.Values)} messages per entry "
             + $"(Lamport: {string.Join('/', costs.Keys.Select(clients => 3 * (clients - 1)))}){checks}"
             + (_totals.FairSchedules > 0 ? $"; no starvation in {_totals.FairSchedules} fair schedules" : null)
-            + (_totals.StalledSchedules > 0 ? $"; outages of up to {_search.StallTicks():n0} ticks" : null)
+            + (_level.HasLoss && !_isStallCutShort ? $"; outages of up to {Stall.MaxTicks:n0} ticks" : null)
             + (_totals.Complete ? null : "; the search was not exhaustive")
             + (gap is null ? null : $"; {gap}");
         return new Verdict(_level, summary) { SeedText = seeds, Remark = _remark, Searched = _totals, Unchecked = gap };

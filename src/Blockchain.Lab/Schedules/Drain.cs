@@ -5,7 +5,7 @@ internal sealed class Drain(Trial trial)
 {
     private const int MaxSteps = 1_000;
     private const int StepsPerMessage = 10;
-    private const int MaxPendingGrowth = 5_000;
+    private const int PendingPerClient = 2_500;
 
     // Several timer periods even for a node that sends on every tick.
     private const int MaxTimerRounds = 4 * Trial.MaxSilentTicks;
@@ -24,7 +24,7 @@ internal sealed class Drain(Trial trial)
     public void Renew(int queued = 0)
     {
         int forGroup = MaxSteps * (trial.Count <= 3 ? 1 : trial.Count * trial.Count / 2);
-        _pendingLimit = trial.Network.Pending + MaxPendingGrowth;
+        _pendingLimit = trial.Network.Pending + (PendingPerClient * trial.Count);
         _stepLimit = trial.Steps.Count + forGroup
             + (StepsPerMessage * (Math.Min(MaxSteps, trial.Network.Pending) + queued));
     }

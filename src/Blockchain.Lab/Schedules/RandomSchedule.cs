@@ -35,7 +35,7 @@ internal sealed class RandomSchedule
         bool hasStall = trial.Level.HasLoss && seed % StallInterval == 0;
         if (hasStall)
         {
-            Stall stall = Stall.Random(prng, clients, search.StallTicks());
+            Stall stall = Stall.Random(prng, clients, search.Backlog().StallTicks);
             schedule.Advance(prng.Between(0, 8 * trial.Count * trial.Count), awaitsTimers: true);
             schedule.Advance(prng.Between(0, 8 * trial.Count), awaitsTimers: false, stall);
             stall.Run(trial);

@@ -22,7 +22,7 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
 
     private string? _requestLabel;
     private bool _isProbed;
-    private int? _stallTicks;
+    private BacklogProbe? _backlog;
 
     /// <summary>The smallest group that a counterexample may be reduced to.</summary>
     public int MinClients { get; init; } = Few;
@@ -74,11 +74,11 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
         return grave ?? light;
     }
 
-    /// <summary>The longest stall for this node, which the first call measures.</summary>
-    public int StallTicks()
+    /// <summary>How the node's backlog grows in an outage, which the first call measures.</summary>
+    public BacklogProbe Backlog()
     {
-        _stallTicks ??= StallScenario.AffordableTicks(this);
-        return _stallTicks.Value;
+        _backlog ??= BacklogProbe.Of(this);
+        return _backlog;
     }
 
     /// <summary>Starts a schedule.</summary>

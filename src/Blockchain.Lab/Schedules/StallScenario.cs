@@ -8,38 +8,25 @@ internal sealed class StallScenario
     private const int ExchangeRounds = 8;
     private const int Polls = 128;
 
-    private const int ProbeTicks = 256;
-    private const int MaxBacklogMessages = 2_000;
-
     private readonly Trial _trial;
     private readonly int _first;
     private readonly int _ticks;
 
     private StallScenario(Trial trial, int first, int ticks) => (_trial, _first, _ticks) = (trial, first, ticks);
 
+    /// <summary>Everyone requests the lock while the first client is cut off.</summary>
+    public static Action<StallScenario> LostRequests => scenario => scenario.LoseRequests();
+
     /// <summary>The scenarios.</summary>
     public static IReadOnlyList<Action<StallScenario>> All { get; } =
     [
-        scenario => scenario.LoseRequests(),
+        LostRequests,
         scenario => scenario.LoseReplies(),
         scenario => scenario.IsolateHolder(),
         scenario => scenario.LoseRelease(),
         scenario => scenario.LeaveGap(),
         scenario => scenario.HoldOnWorkingLinks(),
     ];
-
-    /// <summary>The longest outage whose backlog the node can work off in reasonable time. Most nodes have none, but
-    /// one that repeats its request over a reliable transport queues messages all along, and may not show them.
-    /// </summary>
-    public static int AffordableTicks(Search search)
-    {
-        Trial shorter = Run(search, scenario => scenario.LoseRequests(), search.MinClients, 1, ProbeTicks);
-        Trial longer = Run(search, scenario => scenario.LoseRequests(), search.MinClients, 1, 2 * ProbeTicks);
-        int extra = (longer.Messages - shorter.Messages) / (search.MinClients - 1);
-        return extra <= 0 || longer.IsOver
-            ? Stall.MaxTicks
-            : Math.Clamp(ProbeTicks * MaxBacklogMessages / extra, ProbeTicks, Stall.MaxTicks);
-    }
 
     /// <summary>Runs a scenario, and then checks that everyone can still get the lock.</summary>
     /// <param name="first">The client that requests first, and whose links fail.</param>
