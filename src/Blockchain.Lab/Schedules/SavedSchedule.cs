@@ -83,6 +83,16 @@ public sealed partial class SavedSchedule
     /// <summary>Applies each event that is still possible, then lets the run finish on a reliable network.</summary>
     internal (Trial Trial, int Applied) Play(Search search)
     {
+        (Trial trial, int applied) = ApplyEvents(search);
+        bool wasBroken = trial.Breaches.Count > 0;
+        trial.Settle();
+
+        // After a violation of order or clocks, the rest is worth showing only if it is worse.
+        return wasBroken && !trial.IsOver ? ApplyEvents(search) : (trial, applied);
+    }
+
+    private (Trial Trial, int Applied) ApplyEvents(Search search)
+    {
         Trial trial = search.Begin(Search.Unlimited(_content.Clients));
         trial.MaxCopies = _content.MaxCopies;
         Dictionary<int, int> positions = [];
@@ -99,11 +109,6 @@ public sealed partial class SavedSchedule
             {
                 positions[index] = trial.Choices.Count - 1;
             }
-        }
-
-        if (trial.Breaches.Count == 0)
-        {
-            trial.Settle();
         }
 
         return (trial, positions.Count);
