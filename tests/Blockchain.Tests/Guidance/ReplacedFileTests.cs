@@ -59,12 +59,12 @@ public sealed class ReplacedFileTests : IDisposable
         using SqliteLedgerStore store = SqliteLedgerStore.Open(Bank);
         Append(store, 4);
         store.Query("PRAGMA wal_checkpoint(TRUNCATE)");
-        byte[] backup = File.ReadAllBytes(Bank.Database);
+        byte[] backup = FileSwap.Read(Bank.Database);
         Append(store, 1);
         store.Query("PRAGMA wal_checkpoint(TRUNCATE)");
         store.Query(logged);
 
-        File.WriteAllBytes(Bank.Database, backup);
+        FileSwap.Write(Bank.Database, backup);
         File.Delete(Bank.Log);
 
         CloseWithoutChanges(store);
@@ -126,7 +126,7 @@ public sealed class ReplacedFileTests : IDisposable
     {
         using (SqliteLedgerStore killed = SqliteLedgerStore.Open(Bank))
         {
-            File.Copy(Bank.Database, _folder.File("older"));
+            FileSwap.Copy(Bank.Database, _folder.File("older"));
             Append(killed, _sample.Blocks.Count);
             killed.Query("PRAGMA wal_checkpoint(TRUNCATE)");
             killed.Append(new LedgerBatch(killed.Count, [], [], _sample.CheckpointAt(7)));

@@ -148,11 +148,11 @@ public sealed class NodeStoreTests : IDisposable
 
         using NodeStore store = Open();
         store.Commit([new StoreChange.PutBlock(Make(1), 1, false)]);
-        File.WriteAllBytes(_folder.File("node.db"), backup);
+        FileSwap.Write(_folder.File("node.db"), backup);
         File.Delete(_folder.File("node.db-wal"));
 
         store.Invoking(each => each.Close()).Should().Throw<StoreFaultException>().WithMessage("*may be lost*");
-        File.ReadAllBytes(_folder.File("node.db")).Should().Equal(backup);
+        FileSwap.Read(_folder.File("node.db")).Should().Equal(backup);
     }
 
     [FileSwapTheory]
