@@ -124,14 +124,9 @@ public sealed class BankVerbTests : IDisposable
         }
     }
 
-    [Fact]
+    [UnixFact]
     public async Task An_interrupted_bank_ends_with_130()
     {
-        if (OperatingSystem.IsWindows())
-        {
-            return;
-        }
-
         await using ProcessRunner bank = ProcessRunner.Start(_data, "bank", "--listen", "127.0.0.1:0");
         await bank.WaitForOutputAsync("bank at ");
         bank.Signal(UnixSignal.Interrupt);

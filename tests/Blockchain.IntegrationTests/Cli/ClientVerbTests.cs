@@ -254,14 +254,9 @@ public sealed class ClientVerbTests : IAsyncLifetime
         Directory.Exists(_data.Sub("clients")).Should().BeFalse("nothing is stored when the command line is wrong");
     }
 
-    [Fact]
+    [UnixFact]
     public async Task A_service_that_is_terminated_leaves_its_view_and_an_interrupted_one_ends_with_130()
     {
-        if (OperatingSystem.IsWindows())
-        {
-            return;
-        }
-
         await using ProcessRunner first = await StayAsync("a");
         await using ProcessRunner second = await StayAsync("b");
         await first.WaitForOutputAsync("members a b");

@@ -81,14 +81,9 @@ public sealed class DemoVerbTests : IDisposable
         }
     }
 
-    [Fact]
+    [UnixFact]
     public async Task Ctrl_C_stops_everything_and_ends_with_130()
     {
-        if (OperatingSystem.IsWindows())
-        {
-            return;
-        }
-
         await using ProcessRunner demo = Start("--port", "0", "--delay", "5s");
         Uri bank = new((await demo.WaitForOutputAsync("A bank at ", Patience)).Split(' ')[3]);
         demo.Signal(UnixSignal.Interrupt);

@@ -10,7 +10,7 @@ public sealed class UnixFactAttribute : FactAttribute
 {
     public UnixFactAttribute()
     {
-        Skip = OperatingSystem.IsWindows() ? "there is no SIGSTOP on Windows" : null;
+        Skip = OperatingSystem.IsWindows() ? "Windows has no Unix signals or shell" : null;
     }
 }
 

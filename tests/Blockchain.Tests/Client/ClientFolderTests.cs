@@ -1,7 +1,9 @@
+using System.Runtime.Versioning;
 using Blockchain.Client.Files;
 using Blockchain.Core.Bytes;
 using Blockchain.Host;
 using Blockchain.Host.Files;
+using Blockchain.Tests.Platforms;
 
 namespace Blockchain.Tests.Client;
 
@@ -82,14 +84,10 @@ public sealed class ClientFolderTests : IDisposable
         (one.Identity.Name, two.Identity.Name).Should().Be(("client-1", "client-2"));
     }
 
-    [Fact]
+    [UnixFact("Unix file modes")]
+    [UnsupportedOSPlatform("windows")]
     public void The_secret_key_is_for_its_owner_only()
     {
-        if (OperatingSystem.IsWindows())
-        {
-            return;
-        }
-
         using ClientFolder folder = ClientFolder.Open(_data.Path, "anna", Bank);
 
         File.GetUnixFileMode(Path.Combine(folder.Path, "key.pem"))

@@ -1,6 +1,7 @@
 using Blockchain.Client.Files;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Files;
+using Blockchain.Tests.Platforms;
 
 namespace Blockchain.Tests.Client;
 
@@ -100,14 +101,9 @@ public sealed class IntentLogTests : IDisposable
         new FileInfo(Path).Length.Should().Be(closed);
     }
 
-    [Fact]
+    [LinuxFact("/dev/full")]
     public void A_full_disk_is_named_and_nothing_is_said_to_be_safe()
     {
-        if (!OperatingSystem.IsLinux())
-        {
-            return;
-        }
-
         using DurableFile file = DurableFile.Open("/dev/full");
 
         FluentActions.Invoking(() => file.Append([1, 2, 3]))

@@ -4,6 +4,7 @@ using Blockchain.Benchmarks.Joining;
 using Blockchain.Cli;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Core.Ledger;
+using Blockchain.Tests.Platforms;
 
 namespace Blockchain.Tests.Format;
 
@@ -28,7 +29,7 @@ public sealed class LongFirstLineTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [UnixFact]
+    [UnixFact("/dev/fd")]
     public async Task What_is_neither_a_block_nor_a_receipt_is_refused_unread()
     {
         foreach ((string start, string filler) in Endless)
@@ -41,7 +42,7 @@ public sealed class LongFirstLineTests : IDisposable
         }
     }
 
-    [UnixFact]
+    [UnixFact("/dev/fd")]
     public async Task A_first_block_in_a_pipe_may_have_any_amount_of_white_space()
     {
         string export = File.ReadAllText(Repository.PathOf("tests", "fixtures", "inputs", "ledger.jsonl"));
@@ -49,7 +50,7 @@ public sealed class LongFirstLineTests : IDisposable
         (await VerifyPipeAsync(export.Insert(1, new string(' ', LongLine)))).Verdict.Should().Contain(": good: ");
     }
 
-    [UnixFact]
+    [UnixFact("/dev/fd")]
     public async Task A_long_receipt_verifies_with_its_members_in_any_order()
     {
         string bank = RealisticLedger.Write(_folder.Path, blocks: 2_000, accounts: 2).Path;

@@ -2,6 +2,7 @@ using System.IO.Pipes;
 using System.Text;
 using Blockchain.Cli;
 using Blockchain.Cli.Ledgers;
+using Blockchain.Tests.Platforms;
 
 namespace Blockchain.Tests.Format;
 
@@ -79,7 +80,7 @@ public sealed class ResavedExportTests : IDisposable
             .Should().Contain($"BAD at line {start}: ").And.Contain(".memo does not match");
     }
 
-    [UnixFact]
+    [UnixFact("/dev/fd")]
     public async Task A_pipe_verifies()
     {
         using AnonymousPipeServerStream pipe = new(PipeDirection.Out);

@@ -2,6 +2,7 @@ using Blockchain.Bank.Store;
 using Blockchain.Commands;
 using Blockchain.Host.Files;
 using Blockchain.Tests.Audit;
+using Blockchain.Tests.Platforms;
 using Microsoft.Extensions.Logging;
 
 namespace Blockchain.Tests.Operations;
@@ -14,7 +15,7 @@ public sealed class OpenFileTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [ProcFact]
+    [LinuxFact("/proc/self/fd")]
     public void The_ledger_is_closed_before_its_seal_is_written()
     {
         SampleLedger sample = SampleLedger.Create();
@@ -39,7 +40,7 @@ public sealed class OpenFileTests : IDisposable
         open.Should().Equal("lock");
     }
 
-    [ProcFact]
+    [LinuxFact("/proc/self/fd")]
     public void A_log_is_closed_with_its_host_so_that_a_refused_client_can_remove_its_folder()
     {
         using Logs logs = new(LogLevel.Information, interactive: true);
@@ -73,9 +74,4 @@ public sealed class OpenFileTests : IDisposable
             .Where(target => Path.GetFileName(Path.GetDirectoryName(target)) == Path.GetFileName(_folder.Path))
             .Select(target => Path.GetFileName(target)),
     ];
-
-    private sealed class ProcFactAttribute : FactAttribute
-    {
-        public ProcFactAttribute() => Skip = OperatingSystem.IsLinux() ? null : "only Linux has /proc/self/fd";
-    }
 }

@@ -23,25 +23,25 @@ public sealed class StorageErrorTests
         StoreFaults.From(new UnauthorizedAccessException(), "file", OSPlatform.Windows)
             .Message.Should().Contain("Close any program that has it open");
 
-    // Only the flush of a file needs that file to exist.
-    [Theory]
-    [InlineData("WINDOWS", true)]
-    [InlineData("OSX", false)]
-    [InlineData("LINUX", false)]
-    public void A_rename_is_flushed_through_the_file_on_Windows_and_the_folder_elsewhere(string platform, bool isFile)
-    {
-        if (OperatingSystem.IsWindows() && !isFile)
-        {
-            return;
-        }
+    [Fact]
+    public void On_Windows_a_rename_is_flushed_through_the_file() =>
+        FlushMissingFile(OSPlatform.Windows).Should().BeOfType<StoreFaultException>();
 
+    [UnixTheory("way to flush a folder")]
+    [InlineData("OSX")]
+    [InlineData("LINUX")]
+    public void Elsewhere_a_rename_is_flushed_through_the_folder(string platform) =>
+        FlushMissingFile(OSPlatform.Create(platform)).Should().BeNull();
+
+    // Only the flush of a file needs that file to exist.
+    private static Exception? FlushMissingFile(OSPlatform platform)
+    {
         using TemporaryFolder folder = new();
-        SharingRetry retry = new(OSPlatform.Create(platform), TimeSpan.Zero);
+        SharingRetry retry = new(platform, TimeSpan.Zero);
 
         DurableFile.Replace(folder.File("key"), "new"u8, isPrivate: true, retry);
-        Exception? missing = Record.Exception(() => DurableFile.FlushRename(folder.File("other"), retry));
 
         File.ReadAllText(folder.File("key")).Should().Be("new");
-        (missing is StoreFaultException).Should().Be(isFile);
+        return Record.Exception(() => DurableFile.FlushRename(folder.File("other"), retry));
     }
 }
