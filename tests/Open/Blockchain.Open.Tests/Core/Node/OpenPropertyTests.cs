@@ -202,9 +202,9 @@ public sealed class OpenPropertyTests
                 continue;
             }
 
-            differing += Rune.IsLetter(new Rune(code)) || CharUnicodeInfo.GetUnicodeCategory(code)
-                is UnicodeCategory.DecimalDigitNumber or UnicodeCategory.LetterNumber or UnicodeCategory.OtherNumber
-                == isHere ? 0 : 1;
+            bool isOnPlatform = Rune.IsLetter(new Rune(code)) || CharUnicodeInfo.GetUnicodeCategory(code)
+                is UnicodeCategory.DecimalDigitNumber or UnicodeCategory.LetterNumber or UnicodeCategory.OtherNumber;
+            differing += isOnPlatform == isHere ? 0 : 1;
         }
 
         known.Should().BeGreaterThan(140_000);
