@@ -1,7 +1,9 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using System.Text;
 using System.Threading.Channels;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 
 namespace Blockchain.Commands.Processes;
 
@@ -64,7 +66,7 @@ public sealed class ChildProcess : IAsyncDisposable
     }
 
     /// <summary>Whether processes can stand still on this system.</summary>
-    public static bool CanPause => !OperatingSystem.IsWindows();
+    public static bool CanPause => CanPauseOn(HostPlatform.Current);
 
     /// <summary>What it is called when it fails.</summary>
     public string Title => _title;
@@ -86,8 +88,14 @@ public sealed class ChildProcess : IAsyncDisposable
     }
 
     /// <summary>Makes it stand still, with everything that it knows.</summary>
+    /// <exception cref="CliException">This system cannot pause a process.</exception>
     public async Task PauseAsync()
     {
+        if (!CanPause)
+        {
+            throw new CliException(ExitCode.Failed, $"cannot pause {_title}: pausing a process works only on Linux.");
+        }
+
         await SignalAsync("STOP");
         IsPaused = true;
     }
@@ -193,6 +201,10 @@ public sealed class ChildProcess : IAsyncDisposable
         _isDisposed = true;
         _process.Dispose();
     }
+
+    /// <summary>Windows has no SIGSTOP. On macOS, <c>waitid</c> also reports a stopped child, so the runtime loops
+    /// while it tries to reap that child, and handles no other signal or child process.</summary>
+    internal static bool CanPauseOn(OSPlatform platform) => platform == OSPlatform.Linux;
 
     /// <summary>The platform sends no signals, and their numbers differ between systems; every shell knows their
     /// names.</summary>

@@ -50,8 +50,8 @@ internal sealed class ProcessEndpoints(IOwnProcesses own, StepLog feed, TimeProv
             [.. own.All.Select(one => new ProcessDto(one.Name, one.Number, one.State) { CanStop = one.CanStop })])));
         actions.MapPost("/{name}/pay", PayAsync);
         actions.MapPost("/{name}/kill", (string name) => ActAsync(name, own.KillAsync));
-        actions.MapPost("/{name}/pause", (string name) => ActAsync(name, PauseAsync));
-        actions.MapPost("/{name}/resume", (string name) => ActAsync(name, ResumeAsync));
+        actions.MapPost("/{name}/pause", (string name) => SignalAsync(name, PauseAsync));
+        actions.MapPost("/{name}/resume", (string name) => SignalAsync(name, ResumeAsync));
         actions.MapPost("/{name}/start", StartAsync);
     }
 
@@ -102,6 +102,10 @@ internal sealed class ProcessEndpoints(IOwnProcesses own, StepLog feed, TimeProv
         await act(name);
         return TypedResults.NoContent();
     }
+
+    private async Task<IResult> SignalAsync(string name, Func<string, Task> signal) => own.CanPause
+        ? await ActAsync(name, signal)
+        : Problems.BadRequest("processes cannot be paused or resumed on this operating system.");
 
     private async Task PauseAsync(string name)
     {

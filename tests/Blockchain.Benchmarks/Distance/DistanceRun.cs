@@ -24,7 +24,7 @@ internal sealed class DistanceRun(DistanceOptions options, string data, DelayLin
         if (!ChildProcess.CanPause || (options.Postgres && !PostgresServer.IsInstalled))
         {
             throw new CliException(
-                ExitCode.Failed, "this benchmark needs SIGSTOP, and PostgreSQL (Debian: postgresql) or --peers none.");
+                ExitCode.Failed, "this benchmark needs Linux, and PostgreSQL (Debian: postgresql) or --peers none.");
         }
 
         // The processes are killed, so they leave their diagnostic sockets behind. This directory is deleted.

@@ -59,7 +59,7 @@ public sealed class ReplaceKeyTests(Chromium browser)
         maria.ExpectNoErrors();
     }
 
-    [BrowserFact]
+    [SigstopFact(typeof(BrowserFactAttribute))]
     public async Task A_page_that_misses_the_whole_run_of_a_copy_goes_on()
     {
         await using Club club = await Club.StartAsync();

@@ -312,7 +312,7 @@ public sealed class BenchTests : IDisposable
         result.Output.Should().StartWith("12 of 12 paid; ");
     }
 
-    [LongFact]
+    [SigstopFact(typeof(LongFactAttribute))]
     [Trait("Stage", "benchmarks")]
     public async Task A_class_is_compared_with_another_checkout_and_with_PostgreSQL()
     {

@@ -30,7 +30,7 @@ public sealed class DistanceBenchTests : IDisposable
         result.Errors.Should().StartWith($"blockchain: {expected}");
     }
 
-    [LongFact]
+    [SigstopFact(typeof(LongFactAttribute))]
     [Trait("Stage", "benchmarks")]
     public async Task Every_case_of_every_system_passes_through_the_delay()
     {
@@ -74,7 +74,7 @@ public sealed class DistanceBenchTests : IDisposable
             .Should().BePositive().And.BeLessThan(550, "the link carries 500 kbit/s");
     }
 
-    [LongFact]
+    [SigstopFact(typeof(LongFactAttribute))]
     [Trait("Stage", "benchmarks")]
     public async Task A_refused_payment_fails_the_run()
     {

@@ -13,7 +13,7 @@ namespace Blockchain.IntegrationTests.Consistency;
 [Collection(ProcessFaults.Name)]
 public sealed class ConsistencyTests(ITestOutputHelper output)
 {
-    [UnixFact]
+    [SigstopFact]
     public async Task Callers_see_one_order_in_real_time_under_kills_pauses_and_partitions()
     {
         FaultKind[] kinds = Enum.GetValues<FaultKind>();

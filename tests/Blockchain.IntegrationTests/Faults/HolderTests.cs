@@ -13,7 +13,7 @@ public sealed class HolderTests
     // The lease, a heartbeat, the flush of the view, and a machine that has other things to do.
     private static readonly TimeSpan AboutALease = Lease + TimeSpan.FromSeconds(8);
 
-    [UnixFact]
+    [SigstopFact]
     public async Task A_holder_that_dies_or_sleeps_delays_the_others_by_a_lease_and_its_transfers_are_applied_once()
     {
         await using FaultNetwork network = new(ProcessFaults.Seed + 2, Lease);

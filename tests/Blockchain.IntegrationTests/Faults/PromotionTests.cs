@@ -57,7 +57,7 @@ public sealed class PromotionTests : IAsyncLifetime
             .And.NotContain("BackgroundService failed");
     }
 
-    [PostgresFact]
+    [SigstopFact(typeof(PostgresFactAttribute))]
     public async Task A_suspension_survives_a_lagging_promotion_that_loses_no_block()
     {
         await StartAsync(isSynchronous: false);
@@ -83,7 +83,7 @@ public sealed class PromotionTests : IAsyncLifetime
         (await StatusAsync())!.Lost.Should().BeEmpty();
     }
 
-    [PostgresFact]
+    [SigstopFact(typeof(PostgresFactAttribute))]
     public async Task A_replaced_deposit_is_shown_until_the_operator_clears_it_and_payments_go_on()
     {
         await StartAsync(isSynchronous: false);
@@ -116,7 +116,7 @@ public sealed class PromotionTests : IAsyncLifetime
             ProcessRunner.Patience);
     }
 
-    [PostgresFact]
+    [SigstopFact(typeof(PostgresFactAttribute))]
     public async Task A_bank_that_has_seen_the_payment_takes_over_before_one_that_has_not()
     {
         await StartAsync(isSynchronous: false);

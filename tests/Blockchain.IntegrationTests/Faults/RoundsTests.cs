@@ -23,7 +23,7 @@ public sealed class RoundsTests(ITestOutputHelper output)
         FaultKind.Delay,
     ];
 
-    [UnixFact]
+    [SigstopFact]
     public async Task Rounds_of_kills_stops_and_cuts_under_load_lose_nothing()
     {
         int rounds = LongRun.Amount(6, 30, "BLOCKCHAIN_FAULT_ROUNDS");

@@ -23,7 +23,7 @@ public sealed class StandbyTests
         (MachineFault.Kill, true, true), (MachineFault.Cut, false, true), (MachineFault.Stop, true, true),
     ];
 
-    [PostgresFact]
+    [SigstopFact(typeof(PostgresFactAttribute))]
     public async Task The_ledger_outlives_bank_and_database_and_a_deposed_bank_changes_nothing_and_answers_nobody()
     {
         int rounds = LongRun.Amount(2, 60, "BLOCKCHAIN_STANDBY_ROUNDS");

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Blockchain.Commands.Processes;
 
 namespace Blockchain.IntegrationTests.Support;
 
@@ -176,7 +177,11 @@ public sealed class ProcessRunner : IAsyncDisposable
     public void Kill() => _process.Kill(entireProcessTree: false);
 
     /// <summary>Sends a signal. Unix only.</summary>
-    public void Signal(UnixSignal signal) => UnixSignals.Send(Id, signal);
+    public void Signal(UnixSignal signal)
+    {
+        (signal != UnixSignal.Stop || ChildProcess.CanPause).Should().BeTrue("stopping a child needs [SigstopFact]");
+        UnixSignals.Send(Id, signal);
+    }
 
     /// <summary>Kills what still runs, with the children it started.</summary>
     public async ValueTask DisposeAsync()

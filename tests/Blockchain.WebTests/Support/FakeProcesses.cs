@@ -10,7 +10,7 @@ internal sealed class FakeProcesses : IOwnProcesses
     public IReadOnlyList<OwnProcess> All { get; } =
         [new OwnProcess("bank", 0, ProcessState.Running), new OwnProcess("client-1", 1, ProcessState.Running)];
 
-    public bool CanPause => true;
+    public bool CanPause { get; init; } = true;
 
     public Task<string> PayAsync(string name, int to, string amount, string memo, CancellationToken cancel)
     {
