@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Net;
-using System.Net.Sockets;
 using System.Text.Json;
 using Blockchain.Bank.Web;
 using Blockchain.Client.Service;
@@ -168,19 +167,7 @@ internal sealed class DemoNetwork : IAsyncDisposable
         name,
         _patience);
 
-    private static bool IsFree(int port)
-    {
-        using TcpListener listener = new(IPAddress.Loopback, port);
-        try
-        {
-            listener.Start();
-            return true;
-        }
-        catch (SocketException)
-        {
-            return false;
-        }
-    }
+    private static bool IsFree(int port) => !PortProbe.IsBusy(new IPEndPoint(IPAddress.Loopback, port));
 
     private async Task StartBankAsync(Action<string> tell, CancellationToken cancellation)
     {

@@ -248,14 +248,15 @@ public static class UiVerb
     /// <param name="isFixed">Whether it must be the port that the options name.</param>
     internal static async Task<UiHost> StartAsync(UiOptions options, bool isFixed, CancellationToken cancel)
     {
+        UiOptions onAnyPort = options with { Listen = new IPEndPoint(options.Listen.Address, 0) };
+        bool isBusy = !isFixed && PortProbe.IsBusy(options.Listen);
         try
         {
-            return await UiHost.StartAsync(options, null, cancel);
+            return await UiHost.StartAsync(isBusy ? onAnyPort : options, null, cancel);
         }
         catch (ListenFaultException) when (!isFixed)
         {
-            IPEndPoint free = new(options.Listen.Address, 0);
-            return await UiHost.StartAsync(options with { Listen = free }, null, cancel);
+            return await UiHost.StartAsync(onAnyPort, null, cancel);
         }
     }
 

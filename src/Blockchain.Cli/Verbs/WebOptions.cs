@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Net;
 using Blockchain.Cli.Member;
 using Blockchain.Client.AccountPage;
 using Blockchain.Client.Files;
@@ -88,6 +89,11 @@ internal sealed class WebOptions
     private static async Task<MemberServer> ListenAsync(
         MemberClient client, int[] ports, Action quit, CancellationToken cancel)
     {
+        if (ports.Length > 1 && PortProbe.IsBusy(new IPEndPoint(IPAddress.Loopback, ports[0])))
+        {
+            return await ListenAsync(client, ports[1..], quit, cancel);
+        }
+
         try
         {
             return await MemberServer.StartAsync(client, ports[0], quit, cancel);

@@ -181,6 +181,11 @@ internal sealed class LocalNode : IAsyncDisposable
 
     private async Task<NodeHost> StartHostAsync(NodeOptions options, bool choosesPort, CancellationToken cancellation)
     {
+        if (choosesPort && PortProbe.IsBusy(WebListening.Parse(options.Listen)))
+        {
+            return await StartOnAnyPortAsync();
+        }
+
         NodeHost host = NodeHost.Build(options, _configureLogging);
         if (HoldsEvents && Host is null)
         {
@@ -195,13 +200,16 @@ internal sealed class LocalNode : IAsyncDisposable
         catch (ListenFaultException) when (choosesPort)
         {
             await host.DisposeAsync();
-            return await StartHostAsync(options with { Listen = "127.0.0.1:0" }, choosesPort: false, cancellation);
+            return await StartOnAnyPortAsync();
         }
         catch
         {
             await host.DisposeAsync();
             throw;
         }
+
+        Task<NodeHost> StartOnAnyPortAsync() =>
+            StartHostAsync(options with { Listen = "127.0.0.1:0" }, choosesPort: false, cancellation);
     }
 
     /// <summary>Becomes the tracker of this machine unless there is one.</summary>
