@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Net.Sockets;
 using Blockchain.Host;
-using Blockchain.Host.Files;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -36,9 +35,6 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
 
     /// <summary>Whether the file has one JSON object per event, with all of its properties.</summary>
     public bool AsJson { get; init; }
-
-    /// <summary>Whether another process may write to the same file, as two banks do during a takeover.</summary>
-    internal bool IsShared { get; init; }
 
     /// <summary>Tells the faults that end a host but not the process. The framework would log them as fatal.</summary>
     internal Func<Exception, bool> Survives { get; init; } = static _ => false;
@@ -90,9 +86,9 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
         WithoutSecrets format = new(AsJson ? new JsonFormatter(renderMessage: true) : new LogLine());
 
         // Windows locks the file, so that a second process takes the next one.
-        if (FolderOwner.Guards(file) || (IsShared && !OperatingSystem.IsWindows()))
+        if (!OperatingSystem.IsWindows())
         {
-            configuration.WriteTo.Sink(new GuardedLogSink(format, file, MaxFileBytes, MaxFiles));
+            configuration.WriteTo.Sink(new RollingLogSink(format, file, MaxFileBytes, MaxFiles));
         }
         else
         {

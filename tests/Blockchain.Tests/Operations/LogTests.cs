@@ -48,7 +48,7 @@ public sealed class LogTests
             .Should().HaveCount(4).And.ContainMatch("*[1041 *").And.ContainMatch("*[1040 *");
 
         ILoggerFactory Open() => LoggerFactory.Create(logging =>
-            new Logs(LogLevel.Warning, interactive: true) { IsShared = true }.Configure(logging, folder.File("a.log")));
+            new Logs(LogLevel.Warning, interactive: true).Configure(logging, folder.File("a.log")));
     }
 
     [Fact]
