@@ -8,13 +8,17 @@ namespace Blockchain.Cli.Verbs;
 /// itself, by the directive <c>[suggest]</c> that its parser knows.</summary>
 public static class CompletionVerb
 {
+    // The parser suggests every word that contains the typed one. Bash and PowerShell do not filter what they get.
     private static readonly Dictionary<string, string> Scripts = new()
     {
         ["bash"] = """
             _blockchain() {
                 local line="${COMP_LINE#* }"
-                local IFS=$'\n'
-                COMPREPLY=($(blockchain "[suggest:$((COMP_POINT - ${#COMP_LINE} + ${#line}))]" "$line" 2>/dev/null))
+                local place=$((COMP_POINT - ${#COMP_LINE} + ${#line})) IFS=$'\n' word
+                COMPREPLY=()
+                for word in $(blockchain "[suggest:$place]" "$line" 2>/dev/null); do
+                    if [[ $word == "$2"* ]]; then COMPREPLY+=("$word"); fi
+                done
             }
             complete -o default -F _blockchain blockchain
             """,
@@ -37,7 +41,8 @@ public static class CompletionVerb
             Register-ArgumentCompleter -Native -CommandName blockchain -ScriptBlock {
                 param($word, $ast, $cursor)
                 $line = "$ast" -replace '^\S+ ?', ''
-                blockchain "[suggest:$($cursor - "$ast".Length + $line.Length)]" "$line" 2>$null
+                blockchain "[suggest:$($cursor - "$ast".Length + $line.Length)]" "$line" 2>$null |
+                    Where-Object { $_.StartsWith($word, [StringComparison]::OrdinalIgnoreCase) }
             }
             """,
     };

@@ -7,9 +7,17 @@ namespace Blockchain.IntegrationTests.Cli;
 /// what it is asked for; the program's answer to that is another test.</summary>
 public sealed class CompletionTests
 {
+    private const string PrintReplies = """printf '%s\n' "${COMPREPLY[@]}" """;
+
     [ShellFact("bash")]
     public Task Bash_asks_the_program() => AsksAsync(
-        "bash", "-c", """COMP_LINE='blockchain cli'; COMP_POINT=14; _blockchain; printf '%s\n' "${COMPREPLY[@]}" """);
+        "bash", "-c", $"COMP_LINE='blockchain cli'; COMP_POINT=14; _blockchain blockchain cli; {PrintReplies}");
+
+    // With no reply, Bash completes a file's name.
+    [ShellFact("bash")]
+    public Task Bash_offers_no_word_that_merely_contains_the_typed_one() => AsksAsync(
+        "bash", "-c", $"COMP_LINE='blockchain report li'; COMP_POINT=20; _blockchain blockchain li; {PrintReplies}",
+        expected: string.Empty);
 
     [ShellFact("zsh")]
     public Task Zsh_asks_the_program() => AsksAsync(
@@ -31,7 +39,8 @@ public sealed class CompletionTests
         result.Lines.Should().Contain(expected);
     }
 
-    private static async Task AsksAsync(string shell, string option, string use, string before = "")
+    private static async Task AsksAsync(
+        string shell, string option, string use, string before = "", string expected = "client/[suggest:3]/cli")
     {
         using TempFolder folder = new();
         string program = folder.Sub("blockchain");
@@ -53,7 +62,7 @@ public sealed class CompletionTests
         Task<string> errors = process.StandardError.ReadToEndAsync();
         string words = await process.StandardOutput.ReadToEndAsync();
 
-        words.Trim().Should().Be("client/[suggest:3]/cli", await errors);
+        words.Trim().Should().Be(expected, await errors);
     }
 }
 
