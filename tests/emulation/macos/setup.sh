@@ -39,7 +39,8 @@ LIST
 copy_built_checkout() (
     lock_build
     build "${root:?}/tests/Quick.slnf" -p:RunAnalyzers=false -p:QuickTier=true
-    tar -C "$root" --exclude ./.git --exclude ./artifacts --exclude node_modules --exclude obj --exclude bin/Debug \
-        -cf - . | tar -C "$mac_checkout" -xf -
+    # A test reads obj/project.assets.json, so only the subfolders of obj are left out.
+    tar -C "$root" --exclude ./.git --exclude ./artifacts --exclude node_modules --exclude 'obj/*/*' \
+        --exclude bin/Debug -cf - . | tar -C "$mac_checkout" -xf -
     unlock_build
 )
