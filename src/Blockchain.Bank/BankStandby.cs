@@ -83,6 +83,7 @@ public static class BankStandby
         folder.EnsureNoInterruptedRestore();
         FolderOwner.CreateFolder(folder.Path);
         PostgresAddress address = options.Store!;
+        address.EnsureRoomToRead();
 
         // Not --advertise: the banks of one ledger may have one name for their clients.
         string self = $"{Environment.MachineName}:{options.Listen[(options.Listen.LastIndexOf(':') + 1)..]}";

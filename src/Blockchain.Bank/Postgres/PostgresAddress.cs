@@ -94,6 +94,18 @@ public sealed partial class PostgresAddress
         $"PostgreSQL at {_text.Host}, database {_text.Database ?? _text.Username ?? Environment.UserName}"
             + (Schema == UsualSchema ? string.Empty : $", ledger {Schema}");
 
+    /// <summary>Call it before taking a ledger in order to read it as well. Commits keep one connection busy.</summary>
+    /// <exception cref="StoreFaultException">The pool would have no connection left for reading.</exception>
+    internal void EnsureRoomToRead()
+    {
+        if (MaxConnections < 2)
+        {
+            throw new StoreFaultException(
+                $"Maximum Pool Size={MaxConnections} is too small: writing keeps one connection, and reading needs "
+                    + $"another. Set it to at least 2, or omit it for the default of {PoolSize}.");
+        }
+    }
+
     /// <summary>Says in words what went wrong with a server.</summary>
     internal StoreFaultException Explain(Exception fault) => new(
         $"{this}: {PostgresFaults.CauseOf(fault)}. "

@@ -68,8 +68,10 @@ public static class CopyVerb
     {
         if (PostgresAddress.IsMeant(text))
         {
+            PostgresAddress address = LedgerSources.Server(text);
+            address.EnsureRoomToRead();
             PostgresStandby standby = new(
-                LedgerSources.Server(text), "blockchain copy", static _ => { },
+                address, "blockchain copy", static _ => { },
                 static what => Console.Error.WriteLine($"blockchain: copy {what}"));
             return await standby.TakeAsync(isBackup: isTarget, cancel);
         }

@@ -1,6 +1,8 @@
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Host.Files;
+using Blockchain.Tests.Operations;
+using Blockchain.Tests.Releases;
 using Npgsql;
 
 namespace Blockchain.Tests.Bank;
@@ -36,6 +38,22 @@ public sealed class PostgresSetupTests(PostgresFixture server)
         {
             RequireReplica(string.Empty);
         }
+    }
+
+    [PostgresFact]
+    public async Task A_bank_refuses_a_pool_of_one_connection_by_name_and_serves_with_two()
+    {
+        string ledger = server.NewLedger();
+        await using Site one = new() { Store = PostgresAddress.Parse($"{ledger};Maximum Pool Size=1") };
+        await using Site two = new() { Store = PostgresAddress.Parse($"{ledger};Maximum Pool Size=2") };
+
+        (await Assert.ThrowsAsync<StoreFaultException>(() => one.StartBankAsync()))
+            .Message.Should().Match("Maximum Pool Size=1 is too small*at least 2*");
+
+        new Release("0.4.0").Unpack("backup-bank.tar.gz", two.PathOf("backup"));
+        await two.RestoreAsync();
+        await two.StartBankAsync();
+        (await two.BalancesAsync()).Should().Contain("alice 62.10");
     }
 
     [PostgresFact]
