@@ -25,11 +25,21 @@ public sealed class SqliteLedger : ILedgerReader
     private const int NoCheckpointOnClose = 1006;
     private readonly LedgerFolder _folder;
     private readonly SqliteConnection _connection;
+    private readonly Lazy<string?> _sealFault;
+    private readonly bool _readsLog;
 
     private SqliteLedger(LedgerFolder folder, string source, SqliteOpenMode mode)
     {
         _folder = folder;
         FolderOwner.PrepareDatabase(folder.Database, isWritten: mode == SqliteOpenMode.ReadWriteCreate);
+        _readsLog = mode != SqliteOpenMode.ReadOnly;
+        _sealFault = new(() => File.Exists(folder.Seal) ? LedgerSeal.FindFault(folder) : null);
+        if (mode == SqliteOpenMode.ReadWrite)
+        {
+            // Once SQLite has locked the file, opening it again fails on macOS, and closing it drops the lock.
+            _ = _sealFault.Value;
+        }
+
         _connection = new SqliteConnection(
             new SqliteConnectionStringBuilder { DataSource = source, Mode = mode, Pooling = false }.ToString());
         try
@@ -116,8 +126,9 @@ public sealed class SqliteLedger : ILedgerReader
 
     /// <inheritdoc/>
     public string? FindFault(long count) =>
-        count == 0 && File.Exists(_folder.Key) ? _folder.Loss
-        : File.Exists(_folder.Seal) ? LedgerSeal.FindFault(_folder)
+        _readsLog && DamagedLog.Find(_folder.Database) is { } log ? Explain(log)
+        : count == 0 && File.Exists(_folder.Key) ? _folder.Loss
+        : File.Exists(_folder.Seal) ? _sealFault.Value
         : !File.Exists(_folder.Log) ? "blocks may be missing at the end: neither ledger.seal nor ledger.db-wal is "
             + "present. Copy the whole folder of the stopped bank to a new place"
         : FindStructureFault() ?? LegacyMark.FindLoss(_folder, this);
@@ -142,6 +153,11 @@ public sealed class SqliteLedger : ILedgerReader
     /// <summary>Opens the ledger of a bank that starts. Nothing is written before its tables are made.</summary>
     internal static SqliteLedger Open(LedgerFolder folder) =>
         new(folder, folder.Database, SqliteOpenMode.ReadWriteCreate);
+
+    /// <summary>What a damaged log may have cost, and how the bank can go on.</summary>
+    internal static string Explain(DamagedLog log) =>
+        $"{log.Description}. They may hold confirmed payments, deposits and suspensions. Leave the log in place. To "
+            + $"continue from its last intact commit, {StorageAdvice.StartRestored}. {StorageAdvice.RecoveryLimit}";
 
     /// <summary>Makes the tables, if there are none.</summary>
     internal void MakeTables()

@@ -11,6 +11,11 @@ internal static class LedgerDamage
 {
     public static string Explain(LedgerFolder folder, IntegrityException damage)
     {
+        if (damage.HasRemedy)
+        {
+            return damage.Message;
+        }
+
         if (File.Exists(folder.Seal) && LedgerSeal.FindFault(folder) is { } change && HasValidBlocks(folder))
         {
             return $"{change}. Every block in it verifies, as after a VACUUM, but it could be an older copy or have "

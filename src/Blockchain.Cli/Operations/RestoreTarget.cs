@@ -30,7 +30,9 @@ internal static class RestoreTarget
         {
             FolderOwner.CreateFolder(bank.Path);
             DurableFile.Replace(bank.RestoreMarker, []);
-            target ??= SqliteLedgerStore.Open(bank);
+
+            // Whatever the log of an interrupted restore has lost is copied from the backup again.
+            target ??= SqliteLedgerStore.Open(bank, isBackup: isRepeat);
             if (!isRepeat && target.Count > 0)
             {
                 Finish(bank);

@@ -32,6 +32,27 @@ public sealed class InterruptedRestoreTests(PostgresFixture server)
     }
 
     [Fact]
+    public async Task A_repeated_restore_copies_again_what_a_damaged_log_has_lost()
+    {
+        await using Site site = new();
+        new Release("0.4.0").Unpack("backup-bank.tar.gz", site.PathOf("backup"));
+        LeaveFirstBlocks(site, site.PathOf("backup"));
+        using (SqliteLedgerStore store = SqliteLedgerStore.Open(site.Folder))
+        {
+            store.Query("INSERT INTO meta VALUES ('one', 1); INSERT INTO meta VALUES ('two', 2)");
+        }
+
+        byte[] log = File.ReadAllBytes(site.Folder.Log);
+        log[100] ^= 1;
+        File.WriteAllBytes(site.Folder.Log, log);
+
+        string? head = (await site.RestoreAsync()).Head;
+
+        (await site.BackupAsync("again")).Head.Should().Be(head);
+        Directory.GetFiles(site.Folder.Path, "ledger.db-wal.damaged-*").Should().ContainSingle();
+    }
+
+    [Fact]
     public async Task A_repeated_restore_keeps_blocks_that_its_backup_lacks()
     {
         await using Site site = await Site.StartAsync();

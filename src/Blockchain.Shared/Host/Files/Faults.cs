@@ -17,6 +17,9 @@ public sealed class IntegrityException(long index, string explanation) : Excepti
 {
     /// <summary>Index of the first block that is wrong; -1 where it is no block.</summary>
     public long Index { get; } = index;
+
+    /// <summary>Whether the message names a remedy that loses less than the general one, a restore.</summary>
+    internal bool HasRemedy { get; init; }
 }
 
 /// <summary>Root refuses to use an entry that the owner of a data folder may have planted.</summary>

@@ -9,7 +9,10 @@ namespace Blockchain.Host.Files;
 internal sealed class OpenFileGuard(string advice)
 {
     private readonly Dictionary<string, FileIdentity?> _files = [];
-    private (string Path, Func<string, object?> Query, Func<bool>? IsComplete)? _log;
+    private (string Path, Func<string, object?> Query, Func<bool> IsComplete)? _log;
+
+    /// <summary>A database's write-ahead log, which SQLite puts beside the target of a link.</summary>
+    public static string LogOf(string database) => $"{Resolve(Path.GetFullPath(database))}-wal";
 
     /// <summary>Remembers a file that has just been opened or reopened.</summary>
     public void Watch(string path)
@@ -21,13 +24,13 @@ internal sealed class OpenFileGuard(string advice)
         }
     }
 
-    /// <summary>Remembers a database's write-ahead log, which SQLite puts beside the target of a link.</summary>
+    /// <summary>Remembers a database's write-ahead log.</summary>
     /// <param name="query">Runs SQL, for a checkpoint if the log alone has vanished. Its confirmed commits then exist
     /// only in this process's descriptor, and the next start reads the database without any log.</param>
     /// <param name="isComplete">Whether the database and the log together still hold every commit.</param>
-    public void WatchLogOf(string database, Func<string, object?> query, Func<bool>? isComplete = null)
+    public void WatchLogOf(string database, Func<string, object?> query, Func<bool> isComplete)
     {
-        _log = ($"{Resolve(Path.GetFullPath(database))}-wal", query, isComplete);
+        _log = (LogOf(database), query, isComplete);
         Watch(_log.Value.Path);
     }
 
@@ -67,7 +70,7 @@ internal sealed class OpenFileGuard(string advice)
         {
             // Whoever deleted the log may also have overwritten the database in place, which the cache would hide.
             log.Query("PRAGMA shrink_memory");
-            if (log.Query("PRAGMA integrity_check(1)") is not "ok" || log.IsComplete?.Invoke() == false)
+            if (log.Query("PRAGMA integrity_check(1)") is not "ok" || !log.IsComplete())
             {
                 return false;
             }

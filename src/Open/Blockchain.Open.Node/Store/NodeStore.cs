@@ -18,6 +18,10 @@ public sealed class NodeStore : INodeStore
     /// <summary>Name of its seal, there only while the node is stopped after a clean stop.</summary>
     public const string SealName = "node.seal";
 
+    /// <summary>What a start does about a damaged log.</summary>
+    internal const string AfterDamagedLog = "The node continues from the last intact commit, and downloads what its "
+        + "peers have. Newer blocks and pending transactions that no other node has are lost.";
+
     private const int Format = 1;
     private const int NoCheckpointOnClose = 1006;
     private readonly Lock _gate = new();
@@ -26,6 +30,8 @@ public sealed class NodeStore : INodeStore
     private readonly SqliteConnection _connection;
     private readonly NodeTables _tables;
     private readonly OpenFileGuard _files = new("Then restart the node, which downloads what its peers have.");
+    private readonly long _blocksAtStart;
+    private readonly long _pendingAtStart;
     private StoreFaultException? _fault;
     private bool _closed;
 
@@ -34,9 +40,10 @@ public sealed class NodeStore : INodeStore
         _path = path;
         _hold = hold;
         _connection = connection;
+        (_blocksAtStart, _pendingAtStart) = (CountRows("blocks"), CountRows("pending"));
         _tables = new NodeTables(connection);
         _files.Watch(path);
-        _files.WatchLogOf(path, Query);
+        _files.WatchLogOf(path, Query, HasEveryRow);
     }
 
     /// <summary>Opens the store of a folder, or makes it.</summary>
@@ -53,12 +60,14 @@ public sealed class NodeStore : INodeStore
             string path = Path.Combine(folder, FileName);
             OrphanedLog.SetAside(path);
             FolderOwner.PrepareDatabase(path, isWritten: true);
+            DamagedLog? damaged = DamagedLog.Find(path);
+            damaged?.KeepAndWarn(AfterDamagedLog);
             connection = new SqliteConnection(new SqliteConnectionStringBuilder
             {
                 DataSource = path,
                 Pooling = false,
             }.ToString());
-            Prepare(connection, path);
+            Prepare(connection, path, isLogDamaged: damaged is not null);
             NodeStore store = new(path, hold, connection);
             store.Claim(first, folder);
             return store;
@@ -164,10 +173,15 @@ public sealed class NodeStore : INodeStore
         return format;
     }
 
-    private static void Prepare(SqliteConnection connection, string path) => Explain(path, () =>
+    private static void Prepare(SqliteConnection connection, string path, bool isLogDamaged) => Explain(path, () =>
     {
         connection.Open();
         Execute(connection, "PRAGMA locking_mode=EXCLUSIVE");
+        if (isLogDamaged)
+        {
+            CheckRecovery(connection);
+        }
+
         CheckFormat(connection, path);
         FolderOwner.Delete(SealOf(path));
         Execute(connection, "PRAGMA journal_mode=WAL");
@@ -185,6 +199,19 @@ public sealed class NodeStore : INodeStore
         // is flushed first: moving the log into the database does that.
         Execute(connection, "PRAGMA wal_checkpoint(TRUNCATE)");
     });
+
+    // If a checkpoint had already copied the lost commits, the intact ones put older pages over a newer database.
+    private static void CheckRecovery(SqliteConnection connection)
+    {
+        raw.sqlite3_db_config(connection.Handle, NoCheckpointOnClose, 1, out _);
+        using SqliteCommand check = new("PRAGMA integrity_check(1)", connection);
+        if (check.ExecuteScalar() is not "ok")
+        {
+            throw new IntegrityException(-1, "it does not match the intact part of its write-ahead log");
+        }
+
+        raw.sqlite3_db_config(connection.Handle, NoCheckpointOnClose, 0, out _);
+    }
 
     private static void Execute(SqliteConnection connection, string text)
     {
@@ -277,6 +304,12 @@ public sealed class NodeStore : INodeStore
         Explain(_path, () => value = command.ExecuteScalar());
         return value;
     }
+
+    private long CountRows(string table) => (long)Query($"SELECT count(*) FROM {table}")!;
+
+    // An older database and the current log can pass SQLite's integrity check together.
+    private bool HasEveryRow() => CountRows("blocks") == _blocksAtStart + _tables.BlocksAdded
+        && CountRows("pending") == _pendingAtStart + _tables.PendingAdded;
 
     private void CheckFiles()
     {

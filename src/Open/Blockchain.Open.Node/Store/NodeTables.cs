@@ -34,6 +34,7 @@ internal sealed class NodeTables : IDisposable
     private readonly SqliteConnection _connection;
     private readonly SqliteCommand _begin;
     private readonly SqliteCommand _commit;
+    private readonly SqliteCommand _dropReplaced;
     private readonly SqliteCommand _putBlock;
     private readonly SqliteCommand _markValidated;
     private readonly SqliteCommand _dropBlock;
@@ -50,7 +51,8 @@ internal sealed class NodeTables : IDisposable
         _connection = connection;
         _begin = Prepare("BEGIN IMMEDIATE", 0);
         _commit = Prepare("COMMIT", 0);
-        _putBlock = Prepare("INSERT OR REPLACE INTO blocks VALUES ($a, $b, $c, $d)", 4);
+        _dropReplaced = Prepare("DELETE FROM blocks WHERE arrival = $a OR hash = $b", 2);
+        _putBlock = Prepare("INSERT INTO blocks VALUES ($a, $b, $c, $d)", 4);
         _markValidated = Prepare("UPDATE blocks SET validated = 1 WHERE hash = $a", 1);
         _dropBlock = Prepare("DELETE FROM blocks WHERE hash = $a", 1);
         _markInvalid = Prepare("INSERT OR IGNORE INTO invalid (hash) VALUES ($a)", 1);
@@ -61,6 +63,12 @@ internal sealed class NodeTables : IDisposable
         _putPeer = Prepare("INSERT OR IGNORE INTO peers VALUES ($a)", 1);
         _find = Prepare("SELECT body FROM blocks WHERE hash = $a", 1);
     }
+
+    /// <summary>The blocks that this instance has inserted, less those that it has deleted.</summary>
+    public long BlocksAdded { get; private set; }
+
+    /// <summary>The same for pending transactions.</summary>
+    public long PendingAdded { get; private set; }
 
     /// <summary>Commits the changes; they are on disk when this returns.</summary>
     /// <exception cref="SqliteException">None of them is stored, or nobody knows.</exception>
@@ -160,7 +168,7 @@ internal sealed class NodeTables : IDisposable
         foreach (SqliteCommand command in (SqliteCommand[])
         [
             _begin, _commit, _putBlock, _markValidated, _dropBlock, _markInvalid, _trimInvalid, _putTransaction,
-            _dropTransaction, _clearPeers, _putPeer, _find,
+            _dropTransaction, _clearPeers, _putPeer, _find, _dropReplaced,
         ])
         {
             command.Dispose();
@@ -198,14 +206,14 @@ internal sealed class NodeTables : IDisposable
         return bytes;
     }
 
-    private static void Run(SqliteCommand command, params ReadOnlySpan<object> values)
+    private static int Run(SqliteCommand command, params ReadOnlySpan<object> values)
     {
         for (int i = 0; i < values.Length; i++)
         {
             command.Parameters[i].Value = values[i];
         }
 
-        command.ExecuteNonQuery();
+        return command.ExecuteNonQuery();
     }
 
     private void Apply(StoreChange change)
@@ -214,21 +222,24 @@ internal sealed class NodeTables : IDisposable
         {
             case StoreChange.PutBlock put:
                 byte[] body = put.Block.Canonical.ToArray();
-                Run(_putBlock, put.Arrival, Bytes(put.Block.Hash.Value), put.IsValidated ? 1 : 0, body);
+                byte[] hash = Bytes(put.Block.Hash.Value);
+                BlocksAdded -= Run(_dropReplaced, put.Arrival, hash);
+                BlocksAdded += Run(_putBlock, put.Arrival, hash, put.IsValidated ? 1 : 0, body);
                 break;
             case StoreChange.MarkValidated mark:
                 Run(_markValidated, Bytes(mark.Hash.Value));
                 break;
             case StoreChange.MarkInvalid mark:
-                Run(_dropBlock, Bytes(mark.Hash.Value));
+                BlocksAdded -= Run(_dropBlock, Bytes(mark.Hash.Value));
                 Run(_markInvalid, Bytes(mark.Hash.Value));
                 Run(_trimInvalid, NodeLimits.InvalidBlocks);
                 break;
             case StoreChange.PutTransaction put:
-                Run(_putTransaction, Bytes(put.Transaction.Id.Value), put.Transaction.Canonical.ToArray());
+                PendingAdded +=
+                    Run(_putTransaction, Bytes(put.Transaction.Id.Value), put.Transaction.Canonical.ToArray());
                 break;
             case StoreChange.DropTransaction drop:
-                Run(_dropTransaction, Bytes(drop.Id.Value));
+                PendingAdded -= Run(_dropTransaction, Bytes(drop.Id.Value));
                 break;
             case StoreChange.PutPeers peers:
                 Run(_clearPeers);

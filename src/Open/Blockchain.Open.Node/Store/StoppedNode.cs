@@ -14,11 +14,21 @@ public sealed class StoppedNode : IDisposable
     private readonly string _path;
     private readonly SqliteConnection _connection;
     private readonly NodeTables _tables;
+    private readonly Lazy<string?> _sealFault;
+    private readonly bool _hasLog;
 
     private StoppedNode(string path, bool hasLog)
     {
+        (_path, _hasLog) = (path, hasLog);
+        string seal = NodeStore.SealOf(path);
+        _sealFault = new(() => File.Exists(seal) ? FileSeal.FindFault(path, seal) : null);
+        if (hasLog)
+        {
+            // Once SQLite has locked the file, opening it again fails on macOS, and closing it drops the lock.
+            _ = _sealFault.Value;
+        }
+
         // SQLite makes a log beside a database that has none, unless it is told that nobody changes the file.
-        _path = path;
         _connection = new SqliteConnection(new SqliteConnectionStringBuilder
         {
             DataSource = hasLog ? path : SqliteUri.Immutable(path),
@@ -105,8 +115,12 @@ public sealed class StoppedNode : IDisposable
     /// <summary>What is wrong with the database as a whole, in words; null for nothing.</summary>
     public string? FindFault()
     {
-        string seal = NodeStore.SealOf(_path);
-        return File.Exists(seal) ? FileSeal.FindFault(_path, seal)
+        if (_hasLog && DamagedLog.Find(_path) is { } log)
+        {
+            return $"{log.Description}. Leave the log in place, and start the node. {NodeStore.AfterDamagedLog}";
+        }
+
+        return File.Exists(NodeStore.SealOf(_path)) ? _sealFault.Value
             : Guard(() => Scalar("PRAGMA integrity_check(1)") as string) is var found and not "ok"
                 ? $"{NodeStore.FileName} failed its integrity check: {found?.ReplaceLineEndings(" ")}"
             : null;
