@@ -141,6 +141,8 @@ internal static class AdminCommands
             .. RestoreNotes(status),
             .. LossCommands.StatusLines(status),
             .. (status.ClockWarnings ?? []).Select(warning => $"warning    {warning}"),
+            .. status.Accounts.SelectMany(account =>
+                (account.Ignored ?? []).Select(peer => $"warning    {account.Name} is {peer.Describe()}")),
             "",
             .. table.Lines(),
         ]);

@@ -72,6 +72,7 @@ internal static class BankStatus
             Revoked = bank.Policy.IsRevoked(account),
             RecoverableByTreasurer = risks.ElementAtOrDefault(account.Id - 1)?.IsOpenToTreasurer == true,
             RecoverableBy = [.. risks.ElementAtOrDefault(account.Id - 1)?.Takers ?? []],
+            Ignored = IgnoredPeerDto.ListOf(locks.GetValueOrDefault(account.Id)?.Ignored ?? [], bank.Ledger),
         };
     }
 }

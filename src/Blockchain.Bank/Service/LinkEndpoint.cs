@@ -45,20 +45,23 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
             if (PublicKey.TryParse(context.Request.Query[BankRoutes.RecoveryKey].ToString(), out PublicKey offered))
             {
                 bool isWanted = await RecoveryLink.IsWantedAsync(service, offered, aborted);
-                await ProveAsync(socket, _ => isWanted ? offered : null, BindingOf(context), aborted, stop);
-                await RecoveryLink.RunAsync(service, offered, new LinkConnection(socket), aborted);
+                LinkTerms recovery =
+                    await ProveAsync(socket, _ => isWanted ? offered : null, BindingOf(context), aborted, stop);
+                await RecoveryLink.RunAsync(service, offered, new LinkConnection(socket, recovery), aborted);
                 return;
             }
 
             // The account may get a new key during the handshake, and the link must keep the one that it proved.
             PublicKey? key = null;
-            client = await ProveAsync(socket, id => key = FindAdmittedKey(id), BindingOf(context), aborted, stop);
+            LinkTerms terms =
+                await ProveAsync(socket, id => key = FindAdmittedKey(id), BindingOf(context), aborted, stop);
+            client = terms.Peer;
             ConnectionRoom.Keep(context);
             LogUp(client);
             ClientLink link = new(
-                client, key!.Value, new LinkConnection(socket, service.LinkCounters), _cache, service,
+                client, key!.Value, new LinkConnection(socket, terms, service.LinkCounters), _cache, service,
                 endpoint => Reachable(endpoint, context))
-            { Version = version };
+            { Version = terms.Version ?? version };
 
             // When the bank stops, its loop closes the links, so that what it said last is still sent.
             await link.RunAsync(aborted);
@@ -85,7 +88,7 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
         return LinkBinding.Direct(context.UsesTls() ? pin : null);
     }
 
-    private async Task<int> ProveAsync(
+    private async Task<LinkTerms> ProveAsync(
         WebSocket socket, Func<int, PublicKey?> findKey, LinkBinding binding, CancellationToken aborted,
         CancellationToken stop)
     {

@@ -41,6 +41,7 @@ internal static class MembershipEndpoints
         try
         {
             request = body.ToRequest(out signature);
+            JoinChecksum.Verify(body);
         }
         catch (FormatFaultException fault)
         {
@@ -85,8 +86,14 @@ internal static class MembershipEndpoints
         }
 
         return result.Accepted is { } accepted
-            ? TypedResults.Ok(JoinAnswerDto.From(accepted))
+            ? TypedResults.Ok(AnswerTo(body, accepted))
             : BankProblems.Refused(result.Refusal!.Value);
+    }
+
+    private static JoinAnswerDto AnswerTo(JoinBody body, JoinAccepted accepted)
+    {
+        JoinAnswerDto answer = JoinAnswerDto.From(accepted);
+        return body.Checksum is null ? answer : JoinChecksum.AddTo(answer);
     }
 
     // A restored bank may call whoever holds what it lost. Of a stranger it calls no address but the stranger's own.

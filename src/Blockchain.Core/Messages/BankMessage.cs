@@ -91,7 +91,11 @@ public abstract record ToBank
     /// <param name="IsHeld">Whether this client is in the critical section.</param>
     /// <param name="FirstInQueue">The member with the earliest request; 0 for none.</param>
     /// <param name="WaitingFor">The members that this client's request is waiting for.</param>
-    public sealed record LockState(long Id, bool IsHeld, int FirstInQueue, IReadOnlyList<int> WaitingFor) : Answer(Id);
+    public sealed record LockState(long Id, bool IsHeld, int FirstInQueue, IReadOnlyList<int> WaitingFor) : Answer(Id)
+    {
+        /// <summary>The members that this client ignores.</summary>
+        internal IReadOnlyList<IgnoredPeer> Ignored { get; init; } = [];
+    }
 }
 
 /// <summary>What the bank tells a client on its link. Closed.</summary>

@@ -112,6 +112,20 @@ internal static class MessageFields
     public static List<int> ReadAccounts(ref CanonicalReader reader, int limit) =>
         ReadList(ref reader, limit, static (ref at) => at.U32());
 
+    public static void WriteIgnored(CanonicalWriter writer, IReadOnlyList<IgnoredPeer> peers) =>
+        WriteList(writer, peers, static (to, peer) => peer.Write(to));
+
+    public static List<IgnoredPeer> ReadIgnored(ref CanonicalReader reader)
+    {
+        List<IgnoredPeer> peers = ReadList(ref reader, Limits.Members, IgnoredPeer.Read);
+        if (peers is [])
+        {
+            throw new FormatFaultException("the list of ignored members is empty");
+        }
+
+        return peers;
+    }
+
     public static void WriteBlocks(CanonicalWriter writer, IReadOnlyList<Block> blocks) =>
         WriteList(writer, blocks, static (to, block) => to.Prefixed(block.Canonical.Span));
 

@@ -21,6 +21,7 @@ internal static class ToBankCodec
     private const byte JoinKind = 28;
     private const byte ApplyAfterKind = 29;
     private const byte BlockedKind = 30;
+    private const byte IgnoringLockStateKind = 31;
 
     public static void Write(CanonicalWriter writer, ToBank message)
     {
@@ -57,11 +58,7 @@ internal static class ToBankCodec
                 MessageFields.WriteBlocks(writer, blocks.Page);
                 break;
             case ToBank.LockState state:
-                writer.U8(LockStateKind);
-                writer.U64(state.Id);
-                MessageFields.WriteFlag(writer, state.IsHeld);
-                writer.U32(state.FirstInQueue);
-                MessageFields.WriteAccounts(writer, state.WaitingFor);
+                WriteLockState(writer, state);
                 break;
             case ToBank.WallClock clock:
                 writer.U8(WallClockKind);
@@ -106,9 +103,10 @@ internal static class ToBankCodec
             RelayKind => new ToBank.Relay(PeerCodec.Read(ref reader)),
             LeaveKind => new ToBank.Leave(),
             BlocksKind => new ToBank.Blocks(reader.U64(), MessageFields.ReadBlocks(ref reader, Limits.FetchBlocks)),
-            LockStateKind => new ToBank.LockState(
+            LockStateKind or IgnoringLockStateKind => new ToBank.LockState(
                 reader.U64(), MessageFields.ReadFlag(ref reader), reader.U32(),
-                MessageFields.ReadAccounts(ref reader, Limits.Members)),
+                MessageFields.ReadAccounts(ref reader, Limits.Members))
+            { Ignored = kind == IgnoringLockStateKind ? MessageFields.ReadIgnored(ref reader) : [] },
             WallClockKind => new ToBank.WallClock(reader.U64()),
             ChallengeKind => new ToBank.Challenge(Challenge.Read(ref reader)),
             AttestKind => new ToBank.Attest(reader.U32(), Attestation.Read(ref reader)),
@@ -139,6 +137,19 @@ internal static class ToBankCodec
         if (apply.Predecessor is { } predecessor)
         {
             MessageFields.WriteToken(writer, predecessor);
+        }
+    }
+
+    private static void WriteLockState(CanonicalWriter writer, ToBank.LockState state)
+    {
+        writer.U8(state.Ignored is [] ? LockStateKind : IgnoringLockStateKind);
+        writer.U64(state.Id);
+        MessageFields.WriteFlag(writer, state.IsHeld);
+        writer.U32(state.FirstInQueue);
+        MessageFields.WriteAccounts(writer, state.WaitingFor);
+        if (state.Ignored is not [])
+        {
+            MessageFields.WriteIgnored(writer, state.Ignored);
         }
     }
 

@@ -164,6 +164,10 @@ public sealed record AccountStatusDto(
     /// <summary>Accounts that can each replace its key alone, by first taking over its guardians; at most 16. Null from
     /// a bank before 0.6.0.</summary>
     public string[]? RecoverableBy { get; init; }
+
+    /// <summary>The members that its client says it ignores; omitted for none, and by releases before 0.11.0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IgnoredPeerDto[]? Ignored { get; init; }
 }
 
 /// <summary>The result of a command on one account.</summary>

@@ -27,7 +27,7 @@ public sealed class DistrustTests
         ClientHost alice = await network.ClientAsync(network.Options("alice") with { Follow = ownerFollows });
         await SmallNetwork.UntilAsync(alice, process => process.IsReady);
         await using CutProxy wire = new(network.Bank.Address.Port);
-        wire.Edit = text => text.Replace("\"id\":2,\"ledger\"", $"\"id\":{assigned},\"ledger\"");
+        wire.Edit = text => AssignAccount(text, assigned);
 
         ClientHost bob = await network.ClientAsync(Through(wire, network, "bob") with { Follow = follows });
         await SmallNetwork.UntilAsync(bob, process => process.Phase == ClientPhase.Stopped || process.IsReady);
@@ -43,7 +43,7 @@ public sealed class DistrustTests
         await (await network.MemberAsync("alice")).DisposeAsync();
         await (await network.MemberAsync("bob")).DisposeAsync();
         await using CutProxy wire = new(network.Bank.Address.Port);
-        wire.Edit = text => text.Replace("\"id\":2,\"ledger\"", "\"id\":1,\"ledger\"");
+        wire.Edit = text => AssignAccount(text, 1);
 
         ClientHost bob = await network.ClientAsync(Through(wire, network, "bob"));
 
@@ -205,6 +205,10 @@ public sealed class DistrustTests
         await alice.DisposeAsync();
         (await network.ClientAsync(options)).Session.Internals.Witnesses!.Confirmed.Should().Be(copy.Confirmed);
     }
+
+    // A dishonest bank leaves out the checksum, which would make its lie look like damage.
+    private static string AssignAccount(string text, int account) => text
+        .Replace("\"id\":2,\"ledger\"", $"\"id\":{account},\"ledger\"").Replace("\"checksum\"", "\"withheld\"");
 
     private static async Task<string> VerdictOfAsync(ClientHost client)
     {

@@ -287,7 +287,7 @@ internal sealed class FileTargets : IDisposable
         if (bytes.Length >= ChecksumBytes)
         {
             BinaryPrimitives.WriteUInt32BigEndian(bytes[^ChecksumBytes..],
-                ChainFormat.Checksum(bytes[..^ChecksumBytes]));
+                Crc32C.Of(bytes[..^ChecksumBytes]));
         }
     }
 }

@@ -15,7 +15,7 @@ public sealed class MessageCodecTests
         "heartbeat", "apply", "relay", "leave", "view", "receipt", "refused", "durable", "signed",
         "relayed", "blocks", "lock state", "get blocks", "get lock state", "wall clock", "follow",
         "waiting heartbeat", "contact", "suspended", "challenge", "attest", "challenged", "attested",
-        "join", "apply after", "blocked", "admitted", "declined", "in line", "round", "new blocks",
+        "join", "apply after", "blocked", "admitted", "declined", "in line", "round", "new blocks", "ignoring",
     ];
 
     public static TheoryData<string> Kinds => new(AllKinds);
@@ -130,12 +130,12 @@ public sealed class MessageCodecTests
             MessageCodec.Encode(MessageCodec.DecodeFrame(bytes)),
         "hello" or "hello with checkpoint" or "heartbeat" or "apply" or "relay" or "leave"
             or "blocks" or "lock state" or "wall clock" or "follow" or "waiting heartbeat" or "challenge"
-            or "attest" or "join" or "apply after" or "blocked" =>
+            or "attest" or "join" or "apply after" or "blocked" or "ignoring" =>
             MessageCodec.Encode(MessageCodec.DecodeToBank(bytes)),
         _ => MessageCodec.Encode(MessageCodec.DecodeFromBank(bytes)),
     };
 
-    private static byte[] Encode(string kind, Random random) => kind switch
+    internal static byte[] Encode(string kind, Random random) => kind switch
     {
         "hello" => MessageCodec.Encode(new ToBank.Hello(random.NextInt64(), Text(random), random.NextInt64(), null)),
         "hello with checkpoint" => MessageCodec.Encode(
@@ -147,6 +147,8 @@ public sealed class MessageCodecTests
         "blocks" => MessageCodec.Encode(new ToBank.Blocks(
             random.NextInt64(), [new Block.View(1, new BlockKey(new Token(1, 0), 0), 0, [1, 2], default)])),
         "lock state" => MessageCodec.Encode(new ToBank.LockState(random.NextInt64(), true, random.Next(), [1, 7])),
+        "ignoring" => MessageCodec.Encode(
+            new ToBank.LockState(random.NextInt64(), false, 1, [7]) { Ignored = [new(7, "it has two open requests")] }),
         "get blocks" => MessageCodec.Encode(new FromBank.GetBlocks(random.NextInt64(), random.NextInt64())),
         "get lock state" => MessageCodec.Encode(new FromBank.GetLockState(random.NextInt64())),
         "wall clock" => MessageCodec.Encode(new ToBank.WallClock(random.NextInt64())),

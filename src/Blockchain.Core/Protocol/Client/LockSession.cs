@@ -18,6 +18,8 @@ internal sealed class LockSession(
 {
     private const long AskAgainMs = 1_000;
 
+    private readonly List<IgnoredPeer> _ignored = [];
+
     public int Epoch => epoch;
 
     public LamportMutex Mutex => mutex;
@@ -29,6 +31,9 @@ internal sealed class LockSession(
 
     /// <summary>Whether this member has held and released the lock in this view.</summary>
     public bool HasHadTurn { get; private set; }
+
+    /// <summary>The members that are muted, each with its first violation.</summary>
+    public IReadOnlyList<IgnoredPeer> Ignored => _ignored;
 
     private long Clock => mutex.Clock.Time;
 
@@ -240,6 +245,11 @@ internal sealed class LockSession(
     public void Mute(int peer, string explanation)
     {
         links.Mute(peer);
+        if (!_ignored.Exists(each => each.Peer == peer))
+        {
+            _ignored.Add(new IgnoredPeer(peer, explanation));
+        }
+
         context.Tell(new ClientEvent.PeerFault(peer, explanation));
     }
 

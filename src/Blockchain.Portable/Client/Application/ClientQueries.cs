@@ -136,6 +136,10 @@ internal sealed class ClientQueries(IClientSession session)
 
     public Task<WhyReport> WhyAsync() => session.ReadAsync(Why);
 
+    /// <summary>The members that this client ignores; null for none.</summary>
+    public Task<IgnoredPeerDto[]?> IgnoredAsync() =>
+        session.ReadAsync(process => IgnoredPeerDto.ListOf(process.Ignored, process.Ledger));
+
     /// <summary>Runs on the loop. The process does not know that <c>--hold</c> keeps its request from the bank.
     /// </summary>
     public WhyReport Why(ClientProcess process)

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Numerics;
 using System.Text;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -66,7 +65,7 @@ public static class ChainFormat
         Invariant.Holds(canonical.Length <= MaxBlockBytes, "a block fits a record");
         Span<byte> prefix = stackalloc byte[PrefixBytes];
         BinaryPrimitives.WriteInt32BigEndian(prefix, canonical.Length);
-        BinaryPrimitives.WriteUInt32BigEndian(prefix[4..], Checksum(prefix[..4]));
+        BinaryPrimitives.WriteUInt32BigEndian(prefix[4..], Crc32C.Of(prefix[..4]));
         writer.Raw(prefix);
         writer.Raw(canonical);
         writer.Hash(hash);
@@ -77,36 +76,19 @@ public static class ChainFormat
     public static bool TryReadPrefix(ReadOnlySpan<byte> prefix, out int length)
     {
         length = BinaryPrimitives.ReadInt32BigEndian(prefix);
-        return Checksum(prefix[..4]) == BinaryPrimitives.ReadUInt32BigEndian(prefix[4..])
+        return Crc32C.Of(prefix[..4]) == BinaryPrimitives.ReadUInt32BigEndian(prefix[4..])
             && length is > 0 and <= MaxBlockBytes;
-    }
-
-    /// <summary>CRC-32C (RFC 3720, appendix B.4).</summary>
-    internal static uint Checksum(ReadOnlySpan<byte> bytes)
-    {
-        uint crc = uint.MaxValue;
-        for (; bytes.Length >= sizeof(ulong); bytes = bytes[sizeof(ulong)..])
-        {
-            crc = BitOperations.Crc32C(crc, BinaryPrimitives.ReadUInt64LittleEndian(bytes));
-        }
-
-        foreach (byte value in bytes)
-        {
-            crc = BitOperations.Crc32C(crc, value);
-        }
-
-        return ~crc;
     }
 
     /// <summary>Appends the checksum of everything written so far.</summary>
     internal static void AppendChecksum(CanonicalWriter writer)
     {
         Span<byte> checksum = stackalloc byte[4];
-        BinaryPrimitives.WriteUInt32BigEndian(checksum, Checksum(writer.Written));
+        BinaryPrimitives.WriteUInt32BigEndian(checksum, Crc32C.Of(writer.Written));
         writer.Raw(checksum);
     }
 
     /// <summary>Whether the last four bytes are the checksum of those before.</summary>
     internal static bool ChecksumHolds(ReadOnlySpan<byte> bytes) =>
-        Checksum(bytes[..^4]) == BinaryPrimitives.ReadUInt32BigEndian(bytes[^4..]);
+        Crc32C.Of(bytes[..^4]) == BinaryPrimitives.ReadUInt32BigEndian(bytes[^4..]);
 }

@@ -159,9 +159,11 @@ internal sealed class BankCalls : IDisposable
         {
             Hash ledger = known ?? await AskLedgerAsync(cancellationToken).ConfigureAwait(false);
             HasSentJoin = true;
-            JoinAnswerDto answer = await Bank
-                .JoinAsync(JoinBody.Signed(ledger, request, _keys.Sign), cancellationToken).ConfigureAwait(false);
-            return new ClientInput.Joined(answer.ToAccepted());
+            JoinBody body = JoinChecksum.AddTo(JoinBody.Signed(ledger, request, _keys.Sign));
+            JoinAnswerDto answer = await Bank.JoinAsync(body, cancellationToken).ConfigureAwait(false);
+            JoinAccepted accepted = answer.ToAccepted();
+            JoinChecksum.Verify(answer);
+            return new ClientInput.Joined(accepted);
         }
         catch (ApiException refused) when (
             refused.Type == ProblemTypes.Of(JoinRefusal.UpgradeRequired) || refused.Type == WebRoutes.BrowsersOnly)

@@ -23,6 +23,7 @@ internal sealed partial class BankLink(
     private readonly CancellationTokenSource _givenUp = new();
     private readonly BankQueries _queries = new(folder, inbox, time);
     private volatile bool _isUp;
+    private string? _loggedReason;
 
     // The connection that the loop has heard of last, and not one that is up already while what came on an earlier one
     // still waits in the inbox. So a hello says everything that earlier connections have told. A bank that was restored
@@ -94,16 +95,15 @@ internal sealed partial class BankLink(
     private async Task KeepAsync(CancellationToken cancellationToken)
     {
         Backoff backoff = new(time, LongestWait);
-        string lastReason = string.Empty;
         while (!cancellationToken.IsCancellationRequested)
         {
             string reason = await ConnectAsync(backoff, cancellationToken).ConfigureAwait(false);
-            if (reason != lastReason && !cancellationToken.IsCancellationRequested)
+            if (reason != _loggedReason && !cancellationToken.IsCancellationRequested)
             {
                 LogDown(reason);
             }
 
-            lastReason = reason;
+            _loggedReason = reason;
             await backoff.WaitAsync(cancellationToken).ConfigureAwait(false);
         }
     }
@@ -115,9 +115,9 @@ internal sealed partial class BankLink(
         try
         {
             using DialedLink link = await DialAsync(string.Empty, cancellationToken).ConfigureAwait(false);
-            LinkConnection connection = new(link.Socket);
+            LinkConnection connection = new(link.Socket, link.Terms);
             _isUp = true;
-            Trouble = null;
+            (Trouble, _loggedReason) = (null, null);
             backoff.Reset();
             LogUp();
             ClientInput.BankConnected connected = new() { Version = link.Version };
@@ -169,7 +169,7 @@ internal sealed partial class BankLink(
         {
             using DialedLink link = await DialAsync($"{BankRoutes.RecoveryKey}={folder.Keys.PublicKey}", idle.Token)
                 .ConfigureAwait(false);
-            LinkConnection connection = new(link.Socket);
+            LinkConnection connection = new(link.Socket, link.Terms);
             Trouble = null;
             idle.CancelAfter(RecoveryIdleTimeout);
             await connection.RunAsync(

@@ -29,7 +29,10 @@ internal sealed class BankQueries(ClientFolder folder, Inbox inbox, TimeProvider
         int[] queue = [.. process.Queue.Select(entry => entry.Token.Client)];
         int place = Array.IndexOf(queue, process.Id);
         int[] waitingFor = place < 0 || process.InCriticalSection ? [] : [.. queue[..place].Union(process.Unheard)];
-        return new ToBank.LockState(id, process.InCriticalSection, process.NextInQueue, waitingFor);
+        return new ToBank.LockState(id, process.InCriticalSection, process.NextInQueue, waitingFor)
+        {
+            Ignored = process.BankVersion.Protocol >= IgnoredPeer.SinceProtocol ? process.Ignored : [],
+        };
     }
 
     private async Task<IReadOnlyList<Block>> ReadAsync(long from, CancellationToken cancel)

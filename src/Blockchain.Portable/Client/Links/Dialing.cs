@@ -22,12 +22,6 @@ internal static class Dialing
 
     /// <summary>Connects, and proves who is on both ends.</summary>
     /// <returns>The connection, for the caller to dispose of.</returns>
-    public static async Task<WebSocket> DialAsync(
-        Uri address, ClientFolder self, int peer, PublicKey peerKey, TimeProvider time,
-        CancellationToken cancellationToken) =>
-        (await DialLinkAsync(address, self, peer, peerKey, time, cancellationToken).ConfigureAwait(false)).Socket;
-
-    /// <summary>The same, with the other side's version.</summary>
     public static async Task<DialedLink> DialLinkAsync(
         Uri address, ClientFolder self, int peer, PublicKey peerKey, TimeProvider time,
         CancellationToken cancellationToken)

@@ -138,11 +138,12 @@ internal sealed partial class PeerLinks
                 throw new LinkFaultException("this client has not joined yet");
             }
 
-            int peer = await Handshake.AcceptAsync(
-                socket, ledger, self, _folder.Keys, peer => KeyOfAsync(peer, self), both.Token, isEncrypted)
+            LinkBinding binding = LinkBinding.Direct(isEncrypted ? Pin.Of(_folder.Keys.PublicKey) : null);
+            LinkTerms terms = await Handshake.AcceptAsync(
+                socket, ledger, self, _folder.Keys, peer => KeyOfAsync(peer, self), binding, both.Token)
                 .ConfigureAwait(false);
             proven();
-            await RunAsync(peer, socket, both.Token).ConfigureAwait(false);
+            await RunAsync(socket, terms, both.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (both.IsCancellationRequested)
         {
@@ -206,10 +207,10 @@ internal sealed partial class PeerLinks
     {
         try
         {
-            using WebSocket socket = await Dialing.DialAsync(
+            using DialedLink link = await Dialing.DialLinkAsync(
                 address, _folder, peer, key, _time, cancellationToken).ConfigureAwait(false);
             backoff.Reset();
-            await RunAsync(peer, socket, cancellationToken).ConfigureAwait(false);
+            await RunAsync(link.Socket, link.Terms, cancellationToken).ConfigureAwait(false);
         }
         catch (LinkFaultException fault) when (!fault.IsLost)
         {
@@ -224,9 +225,10 @@ internal sealed partial class PeerLinks
         return null;
     }
 
-    private async Task RunAsync(int peer, WebSocket socket, CancellationToken cancellationToken)
+    private async Task RunAsync(WebSocket socket, LinkTerms terms, CancellationToken cancellationToken)
     {
-        LinkConnection connection = new(socket, _metrics.Written);
+        int peer = terms.Peer;
+        LinkConnection connection = new(socket, terms, _metrics.Written);
         await _inbox.PostAsync(_ => Open(peer, connection), cancellationToken).ConfigureAwait(false);
         LogUp(peer);
         string reason = "the peer closed it";

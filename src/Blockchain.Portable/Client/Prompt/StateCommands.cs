@@ -79,6 +79,7 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
     public async Task<Reply> WhyAsync()
     {
         WhyReport report = await queries.WhyAsync();
+        IgnoredPeerDto[]? ignored = await queries.IgnoredAsync();
         string head = report.Token is { } token ? $"{token}  {report.State}" : report.State;
         Wording wording = await session.NamesAsync();
         string[] texts = [.. report.Conditions.Select(TextOf)];
@@ -89,13 +90,15 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
             .. report.Conditions.Select((condition, i) => isAtPrompt
                 ? $"  {Notices.Condition(condition, wording, session.Name)}"
                 : $"  {(condition.Holds ? "yes" : "no ")}  {texts[i].PadRight(width)}   {condition.Because}"),
+            .. (ignored ?? []).Select(peer => peer.Describe()),
         ];
         ConditionLine[] json =
         [
             .. report.Conditions.Select(condition =>
                 new ConditionLine(condition.Holds, condition.Text, condition.Because)),
         ];
-        return new Reply(ExitCode.Done, lines, new WhyAnswer("why", report.Token?.ToString(), report.State, json));
+        WhyAnswer answer = new("why", report.Token?.ToString(), report.State, json) { Ignored = ignored };
+        return new Reply(ExitCode.Done, lines, answer);
 
         string TextOf(Condition condition) => condition.Member == 0
             ? condition.Text

@@ -188,7 +188,12 @@ public sealed record QueueAnswer(string Command, QueueEntryDto[] Entries, int Wa
 /// <param name="Token">The own token, "(clock,client)"; null for none.</param>
 /// <param name="State">In words.</param>
 /// <param name="Conditions">What must hold.</param>
-public sealed record WhyAnswer(string Command, string? Token, string State, ConditionLine[] Conditions);
+public sealed record WhyAnswer(string Command, string? Token, string State, ConditionLine[] Conditions)
+{
+    /// <summary>The members that this client ignores; omitted for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IgnoredPeerDto[]? Ignored { get; init; }
+}
 
 /// <summary>One condition of <see cref="WhyAnswer"/>.</summary>
 /// <param name="Because">What makes it so.</param>

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json.Serialization;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
@@ -39,6 +40,10 @@ public sealed record JoinBody(
 
     /// <summary>The last 16 key changes that led to the key, oldest first. A bank before 0.6.0 ignores them.</summary>
     public KeyHandoverDto[]? KeyHandovers { get; init; }
+
+    /// <summary>CRC-32C of the other members, which shows damage in transit. A bank before 0.11.0 ignores it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Checksum { get; init; }
 
     /// <summary>Signs a request and the version that it declares.</summary>
     public static JoinBody Signed(Hash ledger, JoinRequest request, Func<Hash, Signature> sign)
@@ -160,6 +165,10 @@ public static class LeaveProof
 public sealed record JoinAnswerDto(
     long Incarnation, int Id, string Ledger, string BankKey, int LeaseMs, ViewDto View)
 {
+    /// <summary>CRC-32C of the other members; present if the join had a checksum.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Checksum { get; init; }
+
     /// <summary>Makes the answer.</summary>
     public static JoinAnswerDto From(JoinAccepted answer) => new(
         answer.Incarnation,

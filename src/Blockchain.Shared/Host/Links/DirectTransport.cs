@@ -18,8 +18,9 @@ internal sealed class DirectTransport : ITransport
         WebSocket socket = await LinkDial.ConnectAsync(address, cancel, parties.Keys).ConfigureAwait(false);
         try
         {
-            await Handshake.ConnectAsync(socket, parties, LinkBinding.ForDial(address), cancel).ConfigureAwait(false);
-            return new DialedLink(socket, VersionHeader.OfServer(socket));
+            LinkTerms terms = await Handshake.ConnectAsync(socket, parties, LinkBinding.ForDial(address), cancel)
+                .ConfigureAwait(false);
+            return new DialedLink(socket, terms.Version ?? VersionHeader.OfServer(socket), terms);
         }
         catch
         {

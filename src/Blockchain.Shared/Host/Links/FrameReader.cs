@@ -5,7 +5,7 @@ using Blockchain.Core;
 namespace Blockchain.Host.Links;
 
 /// <summary>Puts WebSocket messages together again and cuts them into frames.</summary>
-internal sealed class FrameReader(WebSocket socket)
+internal sealed class FrameReader(WebSocket socket, MessageChecksum? checksum = null)
 {
     private const int InitialBufferBytes = 16 << 10;
 
@@ -17,9 +17,14 @@ internal sealed class FrameReader(WebSocket socket)
         Func<ReadOnlyMemory<byte>, ValueTask> onFrame, CancellationToken cancellationToken)
     {
         int length = 0;
+        int expected = MessageChecksum.HeaderBytes;
         while (true)
         {
-            ValueWebSocketReceiveResult received = await socket.ReceiveAsync(Room(length), cancellationToken);
+            // A receive waits for all the bytes that the WebSocket's own length promises, and that may be damaged. So
+            // with checksums, it asks only for the header, and then for as much as the header announces.
+            Memory<byte> room = Room(length);
+            room = checksum is null ? room : room[..Math.Min(room.Length, expected - length)];
+            ValueWebSocketReceiveResult received = await socket.ReceiveAsync(room, cancellationToken);
             length += received.Count;
             if (received.MessageType == WebSocketMessageType.Close)
             {
@@ -31,18 +36,45 @@ internal sealed class FrameReader(WebSocket socket)
                 throw new LinkFaultException("received a text message; frames must be binary");
             }
 
-            if (!received.EndOfMessage)
+            if (checksum is not null && length == MessageChecksum.HeaderBytes)
+            {
+                expected = MessageChecksum.ReadLength(_buffer);
+            }
+
+            if (!IsComplete(length, expected, received.EndOfMessage))
             {
                 continue;
             }
 
             ReadOnlyMemory<byte> message = _buffer.AsMemory(0, length);
-            length = 0;
+            (length, expected) = (0, MessageChecksum.HeaderBytes);
+            if (checksum is not null)
+            {
+                checksum.Verify(message.Span);
+                message = message[MessageChecksum.HeaderBytes..];
+            }
+
             while (!message.IsEmpty)
             {
                 await onFrame(Cut(ref message));
             }
         }
+    }
+
+    private bool IsComplete(int length, int expected, bool isEndOfMessage)
+    {
+        if (checksum is null)
+        {
+            return isEndOfMessage;
+        }
+
+        // An empty last fragment may follow a message that is already complete.
+        if (isEndOfMessage && length > 0 && length < expected)
+        {
+            throw LinkFaultException.Damaged("it is incomplete");
+        }
+
+        return length == expected;
     }
 
     private static ReadOnlyMemory<byte> Cut(ref ReadOnlyMemory<byte> message)

@@ -21,6 +21,7 @@ public static class Handshake
     private const byte ChallengeKind = 2;
     private const byte ProofKind = 3;
     private const byte WelcomeKind = 4;
+    private const int PlainChallengeBytes = 2 + Hash.Size + Signature.Size;
 
     // Begins the refusal: the side that called knows it by this.
     private const string OtherLedger = "the caller is of another ledger: ";
@@ -36,18 +37,22 @@ public static class Handshake
     /// <param name="isEncrypted">Whether the connection has TLS, with the same keys.</param>
     /// <returns>Who is calling.</returns>
     /// <exception cref="LinkFaultException">Says what failed; the caller is told too.</exception>
-    public static Task<int> AcceptAsync(
+    public static async Task<int> AcceptAsync(
         WebSocket socket,
         Hash ledger,
         int self,
         KeyPair keys,
         Func<int, ValueTask<PublicKey?>> findKey,
         CancellationToken cancellationToken,
-        bool isEncrypted = false) => AcceptAsync(
-            socket, ledger, self, keys, findKey, LinkBinding.Direct(isEncrypted ? Pin.Of(keys.PublicKey) : null),
-            cancellationToken);
+        bool isEncrypted = false)
+    {
+        LinkBinding binding = WithoutChecksums(isEncrypted ? Pin.Of(keys.PublicKey) : null);
+        LinkTerms terms =
+            await AcceptAsync(socket, ledger, self, keys, findKey, binding, cancellationToken).ConfigureAwait(false);
+        return terms.Peer;
+    }
 
-    internal static Task<int> AcceptAsync(
+    internal static Task<LinkTerms> AcceptAsync(
         WebSocket socket,
         Hash ledger,
         int self,
@@ -56,17 +61,21 @@ public static class Handshake
         LinkBinding binding,
         CancellationToken cancellationToken) => GuardAsync(socket, cancellationToken, async token =>
         {
-            (int peer, Hash theirs) = ReadHello(await ReceiveAsync(socket, token), ledger, self);
+            byte[] hello = await ReceiveAsync(socket, token);
+            bool hasChecksums = binding.SupportsChecksums && HandshakeChecksum.ReadOffer(hello);
+            (int peer, Hash theirs) = ReadHello(hello, ledger, self);
             PublicKey peerKey = await findKey(peer)
                 ?? throw new LinkFaultException($"client {peer}{Unknown}");
             Exchange exchange = new(ledger, self, peer, theirs, Draw(), binding.ServerPin);
             CanonicalWriter challenge = Start(ChallengeKind);
             challenge.Hash(exchange.AcceptNonce);
             challenge.Signature(keys.Sign(exchange.Digest(binding.AcceptDomain)));
-            await SendAsync(socket, challenge, token);
-            Check(ReadProof(await ReceiveAsync(socket, token)), exchange.Digest(binding.ConnectDomain), peerKey, peer);
-            await SendAsync(socket, Start(WelcomeKind), token);
-            return peer;
+            await SendAsync(
+                socket, hasChecksums ? HandshakeChecksum.Append(challenge.Written) : challenge.ToArray(), token);
+            (Signature proof, ProgramVersion? version) = ReadProof(await ReceiveAsync(socket, token), hasChecksums);
+            Check(proof, exchange.Digest(binding.ConnectDomain), peerKey, peer);
+            await SendAsync(socket, FinishLast(Start(WelcomeKind), hasChecksums), token);
+            return new LinkTerms(peer, version);
         });
 
     /// <summary>The same where keys are found at once.</summary>
@@ -93,21 +102,22 @@ public static class Handshake
         PublicKey peerKey,
         CancellationToken cancellationToken,
         Hash? tlsKey = null) => ConnectAsync(
-            socket, new LinkParties(ledger, self, keys, peer, peerKey), LinkBinding.Direct(tlsKey), cancellationToken);
+            socket, new LinkParties(ledger, self, keys, peer, peerKey), WithoutChecksums(tlsKey), cancellationToken);
 
-    internal static Task ConnectAsync(
+    internal static Task<LinkTerms> ConnectAsync(
         WebSocket socket, LinkParties parties, LinkBinding binding, CancellationToken cancellationToken) =>
         GuardAsync(socket, cancellationToken, async token =>
         {
             (Hash ledger, int self, KeyPair keys, int peer, PublicKey peerKey) = parties;
-            Hash nonce = Draw();
-            CanonicalWriter hello = Start(HelloKind);
-            hello.Hash(ledger);
-            hello.U32(self);
-            hello.U32(peer);
-            hello.Hash(nonce);
+            byte[] hello = WriteHello(parties, binding.SupportsChecksums);
+            Hash nonce = new(hello.AsSpan(^Hash.Size..));
             await SendAsync(socket, hello, token);
-            (Hash theirs, Signature signature) = ReadChallenge(await ReceiveAsync(socket, token));
+
+            // If damage makes the challenge look plain, the other side still demands a checksum on the proof.
+            byte[] challenge = await ReceiveAsync(socket, token);
+            bool hasChecksums = binding.SupportsChecksums && challenge.Length != PlainChallengeBytes;
+            (Hash theirs, Signature signature) =
+                ReadChallenge(hasChecksums ? HandshakeChecksum.Remove(challenge) : challenge);
             Exchange exchange = new(ledger, peer, self, nonce, theirs, binding.ServerPin);
             if (binding is { IsPinOptional: true, ServerPin: not null }
                 && !new EcdsaP256().Verify(peerKey, exchange.Digest(binding.AcceptDomain), signature))
@@ -118,10 +128,8 @@ public static class Handshake
             Check(signature, exchange.Digest(binding.AcceptDomain), peerKey, peer);
             CanonicalWriter proof = Start(ProofKind);
             proof.Signature(keys.Sign(exchange.Digest(binding.ConnectDomain)));
-            await SendAsync(socket, proof, token);
-            CanonicalReader welcome = Open(await ReceiveAsync(socket, token), WelcomeKind);
-            welcome.End();
-            return peer;
+            await SendAsync(socket, FinishLast(proof, hasChecksums), token);
+            return new LinkTerms(peer, ReadWelcome(await ReceiveAsync(socket, token), hasChecksums));
         });
 
     /// <summary>Precedes the handshake at the web listener, because a browser's WebSocket has no headers.</summary>
@@ -129,11 +137,12 @@ public static class Handshake
     internal static Task<ProgramVersion> ExchangeVersionsAsync(WebSocket socket, CancellationToken cancellationToken) =>
         GuardAsync(socket, cancellationToken, async token =>
         {
-            CanonicalWriter own = new();
-            own.Raw(Encoding.ASCII.GetBytes(VersionHeader.Format(ProgramVersion.Current)));
-            await SendAsync(socket, own, token);
+            await SendAsync(socket, Encoding.ASCII.GetBytes(VersionHeader.Format(ProgramVersion.Current)), token);
             return VersionHeader.Read(Encoding.UTF8.GetString(await ReceiveAsync(socket, token)));
         });
+
+    private static LinkBinding WithoutChecksums(Hash? tlsKey) =>
+        LinkBinding.Direct(tlsKey) with { SupportsChecksums = false };
 
     private static async Task<T> GuardAsync<T>(
         WebSocket socket, CancellationToken cancellationToken, Func<CancellationToken, Task<T>> exchange)
@@ -190,6 +199,22 @@ public static class Handshake
         }
     }
 
+    private static byte[] WriteHello(LinkParties parties, bool offersChecksums)
+    {
+        CanonicalWriter writer = Start(HelloKind);
+        writer.Hash(parties.Ledger);
+        writer.U32(parties.Self);
+        writer.U32(parties.Peer);
+        writer.Hash(Draw());
+        byte[] hello = writer.ToArray();
+        if (offersChecksums)
+        {
+            HandshakeChecksum.WriteOffer(hello);
+        }
+
+        return hello;
+    }
+
     private static (int Peer, Hash Nonce) ReadHello(byte[] bytes, Hash ledger, int self)
     {
         CanonicalReader reader = Open(bytes, HelloKind);
@@ -217,12 +242,36 @@ public static class Handshake
         return (nonce, signature);
     }
 
-    private static Signature ReadProof(byte[] bytes)
+    private static (Signature Signature, ProgramVersion? Version) ReadProof(byte[] bytes, bool hasChecksums)
     {
-        CanonicalReader reader = Open(bytes, ProofKind);
+        CanonicalReader reader = Open(hasChecksums ? HandshakeChecksum.Remove(bytes) : bytes, ProofKind);
         Signature signature = reader.Signature();
+        return (signature, ReadLast(ref reader, hasChecksums));
+    }
+
+    private static ProgramVersion? ReadWelcome(byte[] bytes, bool hasChecksums)
+    {
+        CanonicalReader reader = Open(hasChecksums ? HandshakeChecksum.Remove(bytes) : bytes, WelcomeKind);
+        return ReadLast(ref reader, hasChecksums);
+    }
+
+    // With checksums, each side's last message ends with its version.
+    private static byte[] FinishLast(CanonicalWriter writer, bool hasChecksums)
+    {
+        if (!hasChecksums)
+        {
+            return writer.ToArray();
+        }
+
+        writer.Text(VersionHeader.Format(ProgramVersion.Current));
+        return HandshakeChecksum.Append(writer.Written);
+    }
+
+    private static ProgramVersion? ReadLast(ref CanonicalReader reader, bool hasChecksums)
+    {
+        ProgramVersion? version = hasChecksums ? VersionHeader.Read(reader.Text(LinkLimits.HandshakeBytes)) : null;
         reader.End();
-        return signature;
+        return version;
     }
 
     private static void Check(Signature signature, Hash digest, PublicKey key, int peer)
@@ -263,9 +312,8 @@ public static class Handshake
             : throw new LinkFaultException($"step {kind} of the handshake was expected, not {got}");
     }
 
-    private static async Task SendAsync(WebSocket socket, CanonicalWriter writer,
-        CancellationToken cancellationToken) =>
-        await socket.SendAsync(writer.ToArray(), WebSocketMessageType.Binary, endOfMessage: true, cancellationToken);
+    private static async Task SendAsync(WebSocket socket, byte[] message, CancellationToken cancellationToken) =>
+        await socket.SendAsync(message, WebSocketMessageType.Binary, endOfMessage: true, cancellationToken);
 
     private static async Task<byte[]> ReceiveAsync(WebSocket socket, CancellationToken cancellationToken)
     {

@@ -27,7 +27,7 @@ internal interface ITransport
 internal sealed record LinkParties(Hash Ledger, int Self, KeyPair Keys, int Peer, PublicKey PeerKey);
 
 /// <summary>An authenticated connection, and the version that the other side declared.</summary>
-internal sealed record DialedLink(WebSocket Socket, ProgramVersion Version) : IDisposable
+internal sealed record DialedLink(WebSocket Socket, ProgramVersion Version, LinkTerms Terms) : IDisposable
 {
     public void Dispose() => Socket.Dispose();
 }

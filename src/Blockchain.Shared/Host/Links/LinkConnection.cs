@@ -19,10 +19,22 @@ public sealed class LinkConnection(
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _written = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _failed = new();
+    private readonly MessageChecksum? _received;
     private Goodbye? _goodbye;
     private string? _fault;
     private int _writing;
     private volatile bool _ending;
+
+    /// <summary>A link with checksums, if its handshake has agreed on them.</summary>
+    internal LinkConnection(WebSocket socket, LinkTerms terms, LinkCounters? counters = null)
+        : this(socket, counters)
+    {
+        if (terms.HasChecksums)
+        {
+            _outbox = new Outbox(LinkLimits.OutboxBytes, new MessageChecksum());
+            _received = new MessageChecksum();
+        }
+    }
 
     /// <summary>What was written so far, together with the other connections that share the counters.</summary>
     public LinkCounters Counters => _counters;
@@ -151,7 +163,7 @@ public sealed class LinkConnection(
     {
         try
         {
-            await new FrameReader(socket).RunAsync(onFrame, cancellationToken);
+            await new FrameReader(socket, _received).RunAsync(onFrame, cancellationToken);
         }
         catch (Exception fault) when (fault is LinkFaultException or FormatFaultException)
         {

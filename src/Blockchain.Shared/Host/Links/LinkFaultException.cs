@@ -15,6 +15,8 @@ public sealed class LinkFaultException(string message, Exception? inner = null) 
     /// </summary>
     internal bool IsLost { get; init; }
 
+    internal static LinkFaultException Damaged(string sign) => new($"a message was damaged in transit: {sign}");
+
     /// <summary>Why a connection ended: a breach of RFC 6455 is named, everything else is a loss.</summary>
     internal static string Explain(Exception end, string lost) =>
         IsBreach(end) ? "the other side violated the WebSocket protocol: " + end.Message : lost;

@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 namespace Blockchain.Host.Links;
 
 /// <summary>Frames that wait to be written. Many threads add, one takes as many as fit into one write.</summary>
-internal sealed class Outbox(int limit)
+internal sealed class Outbox(int limit, MessageChecksum? checksum = null)
 {
     private const int InitialBufferBytes = 16 << 10;
     private readonly Lock _lock = new();
@@ -50,7 +50,8 @@ internal sealed class Outbox(int limit)
     {
         lock (_lock)
         {
-            int length = 0;
+            int header = checksum is null ? 0 : MessageChecksum.HeaderBytes;
+            int length = header;
             frames = 0;
             while (_frames.TryPeek(out (ReadOnlyMemory<byte> Head, ReadOnlyMemory<byte> Body) frame)
                 && EndOf(length, frame) <= LinkLimits.MessageBytes)
@@ -70,7 +71,13 @@ internal sealed class Outbox(int limit)
                 _frames.Dequeue();
             }
 
-            _waitingBytes -= length;
+            if (frames == 0)
+            {
+                return default;
+            }
+
+            _waitingBytes -= length - header;
+            checksum?.WriteHeader(_buffer.AsSpan(0, length));
             return _buffer.AsMemory(0, length);
         }
     }

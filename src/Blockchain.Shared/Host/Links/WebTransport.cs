@@ -33,8 +33,8 @@ internal sealed class WebTransport(Uri listener, Hash bankPin, Func<Task> before
         try
         {
             ProgramVersion version = await Handshake.ExchangeVersionsAsync(socket, cancel);
-            await Handshake.ConnectAsync(socket, parties, LinkBinding.Web(bankPin), cancel);
-            return new DialedLink(socket, version);
+            LinkTerms terms = await Handshake.ConnectAsync(socket, parties, LinkBinding.Web(bankPin), cancel);
+            return new DialedLink(socket, terms.Version ?? version, terms);
         }
         catch
         {
