@@ -117,13 +117,7 @@ internal sealed class LevelRun : IDisposable
 
         if (_level.HasLoss)
         {
-            // Both roles, because algorithms favor a client by its number.
-            RunStalls(_options.Clients ?? Search.Few, first: 1);
-            RunStalls(_options.Clients ?? Search.Many, first: _options.Clients ?? Search.Many);
-            if (_failure is not { Trial.IsOver: true } && _search.Backlog().Failure is { } probed)
-            {
-                _failure = new Counterexample(probed, ShortestFound) { CanShrink = true };
-            }
+            RunStalls();
         }
 
         if (_level.Checks.HasFlag(Checks.Liveness))
@@ -138,9 +132,25 @@ internal sealed class LevelRun : IDisposable
         return _failure is null ? Pass() : Explain(IsolateCrash(Shrink(_failure)));
     }
 
-    private void RunStalls(int clients, int first)
+    private void RunStalls()
     {
-        foreach (var scenario in StallScenario.All.TakeWhile(_ => _failure is not { Trial.IsOver: true }))
+        // Both roles, because algorithms favor a client by its number.
+        RunStalls(StallScenario.All, _search.MinClients, first: 1);
+        RunStalls(StallScenario.All, _options.Clients ?? Search.Many, first: _options.Clients ?? Search.Many);
+        if (_failure is not { Trial.IsOver: true } && _search.Backlog().Failure is { } probed)
+        {
+            _failure = new Counterexample(probed, ShortestFound) { CanShrink = true };
+        }
+
+        if (_isStallCutShort && _search.MinClients == Search.Few)
+        {
+            RunStalls([StallScenario.LongHold], Search.Few, first: 1);
+        }
+    }
+
+    private void RunStalls(IEnumerable<Action<StallScenario>> scenarios, int clients, int first)
+    {
+        foreach (var scenario in scenarios.TakeWhile(_ => _failure is not { Trial.IsOver: true }))
         {
             _nodes.Forget();
             Trial trial = StallScenario.Run(_search, scenario, clients, first, _search.Backlog().StallTicks);
@@ -148,7 +158,9 @@ internal sealed class LevelRun : IDisposable
             _isStallCutShort |= trial.IsStallCutShort || _search.Backlog().StallTicks < Stall.MaxTicks;
             if (IsWorse(trial))
             {
-                _failure = new Counterexample(trial, ShortestFound) { CanShrink = true };
+                // A node with a backlog needs its deliveries, so shrinking a long wait takes minutes and gains little.
+                bool isLongWait = _isStallCutShort && Excerpt.OfLongWait(trial) is not null;
+                _failure = new Counterexample(trial, ShortestFound) { CanShrink = !isLongWait };
             }
         }
     }
@@ -276,6 +288,17 @@ internal sealed class LevelRun : IDisposable
         {
             gaps.Add($"{CheckNames.Format(affected).Replace(",", " and ")} could not be checked for {unordered:n0} of "
                 + $"{entries:n0} entries, because no request with a timestamp was recognized before them");
+        }
+
+        if (_search.HasExcusedClock)
+        {
+            gaps.Add("clock could not be checked for responses to messages, because the node queues what it sends");
+        }
+
+        if (_search.DropsCopies)
+        {
+            gaps.Add($"the links carried only {Trial.CopiesPerLink} copies of a message at a time, because the node "
+                + "floods them with retransmissions");
         }
 
         if (_isStallCutShort)

@@ -2,7 +2,7 @@ using Blockchain.Lab.Schedules;
 
 namespace Blockchain.Lab.Pictures;
 
-/// <summary>The beginning of a starving or endless schedule, which is enough to show how it goes on.</summary>
+/// <summary>The beginning of a starving, endless or very long schedule, which is enough to show how it goes on.</summary>
 /// <param name="Length">The number of steps to show.</param>
 /// <param name="Sequel">A sentence about the remaining steps.</param>
 internal sealed record Excerpt(int Length, string Sequel)
@@ -23,7 +23,7 @@ internal sealed record Excerpt(int Length, string Sequel)
 
         if (trial.Starved is not { Wait: { } wait } starved)
         {
-            return null;
+            return OfLongWait(trial);
         }
 
         // Clocks and counters grow from pass to pass, so they are not compared.
@@ -49,5 +49,22 @@ internal sealed record Excerpt(int Length, string Sequel)
         }
 
         return new Excerpt(wait.Overtakes[MinRepeats - 1], $"Others keep entering while client {starved.Id} waits.");
+    }
+
+    /// <summary>The start of a long wait that ends in a wrong entry; null if the schedule ends otherwise.</summary>
+    public static Excerpt? OfLongWait(Trial trial)
+    {
+        int start = trial.Steps.FindLastIndex(step => step.Kind is EventKind.Want or EventKind.Leave) + 1;
+        if (trial.Steps.Count - start <= MaxLeadSteps || trial.Steps[^1] is not { IsEntry: true, Client: var client }
+            || !trial.Level.HasLoss)
+        {
+            return null;
+        }
+
+        int ticks = trial.Steps.Skip(start).Where(step => step.Client == client && step.Kind == EventKind.Tick)
+            .Sum(step => step.Lives.Count);
+        return new Excerpt(
+            start + EndlessSteps,
+            $"Only ticks and messages follow step {start}, until client {client} enters after {ticks:n0} ticks.");
     }
 }

@@ -51,7 +51,7 @@ internal static class Film
                     Epoch = 1,
                     Seq = places[sent],
                     Clock = sent.Message.Clock ?? 0,
-                    IsLost = trial.Level.HasLoss && sent.IsLost,
+                    IsLost = sent.IsSurplus || (trial.Level.HasLoss && sent.IsLost),
                 });
             }
         }

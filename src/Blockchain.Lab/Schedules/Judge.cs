@@ -9,7 +9,7 @@ namespace Blockchain.Lab.Schedules;
 /// Events Totally"). It knows messages by what they are for and not by their names, so that also the rules of Ricart
 /// and Agrawala pass.
 /// </summary>
-internal sealed class Judge(Level level, IReadOnlyList<Member> members, Network network)
+internal sealed class Judge(Level level, IReadOnlyList<Member> members, Network network, Func<bool> hasSendQueue)
 {
     private const int Deposit = 10;
     private readonly int[] _balances = [.. Enumerable.Repeat(Deposit, members.Count + 1)];
@@ -28,8 +28,10 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members, Network 
     /// <summary>The client whose starvation broke liveness, if any.</summary>
     public Member? Starved { get; private set; }
 
-    /// <summary>The first harmless departure from Lamport's clock rules.</summary>
-    public string? Remark { get; private set; }
+    /// <summary>The first harmless departure from the interface or from Lamport's clock rules.</summary>
+    public string? Remark { get; private set; } = members.Any(member => member.Life.Answer.Enter)
+        ? "The node responds to \"init\" with \"enter\", which the lab ignores. Enter only after \"want\"."
+        : null;
 
     /// <summary>The entries whose timestamp was not seen, so that their order could not be checked.</summary>
     public int UnorderedEntries { get; private set; }
@@ -131,7 +133,8 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members, Network 
             && send.Where(one => !who.Outbox.IsRetransmission(one)).Concat(request).Min(one => one.Clock)
                 is { } lowest)
         {
-            CheckAdvance(who, lowest, isRequest: request.Length > 0 && lowest == who.Own?.Clock);
+            bool isRequest = request.Length > 0 && lowest == who.Own?.Clock;
+            CheckAdvance(who, lowest, isRequest, isAnswer: got is not null);
         }
 
         who.Outbox.Record(send, request);
@@ -235,7 +238,7 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members, Network 
 
     // Textbooks differ on which events advance the clock. What matters is that it never decreases, and that a request
     // sorts after everything its sender has received.
-    private void CheckAdvance(Member who, long clock, bool isRequest)
+    private void CheckAdvance(Member who, long clock, bool isRequest, bool isAnswer)
     {
         long highest = Math.Max(who.Said, who.Told);
         if (clock > highest)
@@ -245,18 +248,14 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members, Network 
 
         string text = $"Client {who.Id} sends clock {clock} after {(who.Told == highest ? "receiving" : "sending")} "
             + $"clock {highest}.";
-        if (clock < highest || (isRequest && clock == who.Told))
-        {
-            Break(
-                Rule.Clock, text,
-                isRequest && !who.IsPrompt
-                    ? "A queued message keeps its clock, so only an acknowledgment without \"clock\" may let it out."
-                    : "On receiving a message, set your clock to the larger of the two, plus one.");
-        }
-        else
+        if (clock == highest && !(isRequest && clock == who.Told))
         {
             Remark ??= $"{text} This is harmless here, although Lamport's algorithm advances the clock on receiving "
                 + "a message and before sending a request or a release.";
+        }
+        else if (!isAnswer || !hasSendQueue())
+        {
+            Break(Rule.Clock, text, "On receiving a message, set your clock to the larger of the two, plus one.");
         }
     }
 

@@ -23,6 +23,7 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
     private string? _requestLabel;
     private bool _isProbed;
     private BacklogProbe? _backlog;
+    private bool? _hasSendQueue;
 
     /// <summary>The smallest group that a counterexample may be reduced to.</summary>
     public int MinClients { get; init; } = Few;
@@ -32,6 +33,12 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
 
     /// <summary>Whether it has seen all there are.</summary>
     public bool IsWhole { get; private set; }
+
+    /// <summary>Whether reliable links drop surplus copies of a message, because the node has flooded them.</summary>
+    public bool DropsCopies { get; private set; }
+
+    /// <summary>Whether an old clock was excused because the node queues its messages.</summary>
+    public bool HasExcusedClock => _hasSendQueue == true;
 
     /// <summary>
     /// Tries every schedule, the shortest first. States that differ only in the order of things that do not touch each
@@ -90,19 +97,25 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
             (_requestLabel, _isProbed) = (RequestLabel.Of(nodes, level, turns.Length), true);
         }
 
-        return new Trial(nodes, level, turns, _requestLabel) { Sought = sought };
+        Trial trial = new(nodes, level, turns, _requestLabel, HasSendQueue) { Sought = sought };
+        if (DropsCopies)
+        {
+            trial.MaxCopies = Trial.CopiesPerLink;
+        }
+
+        return trial;
     }
 
     /// <summary>The world of a seed, to its end or to a broken rule.</summary>
-    public Trial Run(ulong seed, int clients) => RandomSchedule.Run(this, seed, clients);
+    public Trial Run(ulong seed, int clients) => RetryFlood(() => RandomSchedule.Run(this, seed, clients));
 
     /// <summary>Runs a workload to its end or to a broken rule.</summary>
-    public Trial Run(Workload workload, int clients)
+    public Trial Run(Workload workload, int clients) => RetryFlood(() =>
     {
         Trial trial = Begin(Unlimited(clients));
         workload.Run(trial, cancel);
         return trial;
-    }
+    });
 
     /// <summary>Tries every shorter schedule of two clients, and then of as many with a turn less.</summary>
     /// <param name="rule">The rule that must still break.</param>
@@ -128,4 +141,27 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
 
     private static bool IsMischief(Choice choice) =>
         choice.Kind is EventKind.Lose or EventKind.Repeat or EventKind.Crash;
+
+    private bool HasSendQueue()
+    {
+        _hasSendQueue ??= SendQueueProbe.Finds(
+            new Search(nodes, level with { Checks = Checks.Liveness }, cancel), MinClients);
+        return _hasSendQueue.Value;
+    }
+
+    // Retransmitting on every input comes to an end, but only after exponentially many steps. Identical messages may
+    // each have a meaning, so reliable links drop copies only for a node that has flooded them and works without them.
+    private Trial RetryFlood(Func<Trial> run)
+    {
+        Trial trial = run();
+        if (!trial.IsEndless || trial.MaxCopies is not null)
+        {
+            return trial;
+        }
+
+        DropsCopies = true;
+        Trial limited = run();
+        DropsCopies = !limited.IsEndless && !limited.IsOver;
+        return DropsCopies ? limited : trial;
+    }
 }

@@ -6,7 +6,8 @@ internal sealed class StallScenario
 {
     // Enough for a request and its answer to pass through nodes that send only on ticks.
     private const int ExchangeRounds = 8;
-    private const int Polls = 128;
+    private const int ShortHoldTicks = 1_024;
+    private const int TicksPerDelivery = 8;
 
     private readonly Trial _trial;
     private readonly int _first;
@@ -17,7 +18,11 @@ internal sealed class StallScenario
     /// <summary>Everyone requests the lock while the first client is cut off.</summary>
     public static Action<StallScenario> LostRequests => scenario => scenario.LoseRequests();
 
-    /// <summary>The scenarios.</summary>
+    /// <summary>The lock is held for the longest stall on working links, where no backlog builds up. It takes many
+    /// steps, so it is only for a node whose outages were cut short.</summary>
+    public static Action<StallScenario> LongHold => scenario => scenario.HoldOnWorkingLinks(Stall.MaxTicks);
+
+    /// <summary>The scenarios for every node.</summary>
     public static IReadOnlyList<Action<StallScenario>> All { get; } =
     [
         LostRequests,
@@ -25,7 +30,7 @@ internal sealed class StallScenario
         scenario => scenario.IsolateHolder(),
         scenario => scenario.LoseRelease(),
         scenario => scenario.LeaveGap(),
-        scenario => scenario.HoldOnWorkingLinks(),
+        scenario => scenario.HoldOnWorkingLinks(ShortHoldTicks),
     ];
 
     /// <summary>Runs a scenario, and then checks that everyone can still get the lock.</summary>
@@ -77,10 +82,10 @@ internal sealed class StallScenario
     }
 
     // A node may count refusals instead of ticks.
-    private void HoldOnWorkingLinks()
+    private void HoldOnWorkingLinks(int ticks)
     {
         Contend();
-        new Stall(Polls * 8, (_, _) => false) { Deliveries = Polls }.Run(_trial);
+        new Stall(ticks, (_, _) => false) { Deliveries = ticks / TicksPerDelivery }.Run(_trial);
     }
 
     // The first client gets the lock, and the others wait for it.

@@ -9,6 +9,9 @@ internal sealed class Trial
     /// <summary>The longest retransmission interval that the liveness check allows, in ticks.</summary>
     public const int MaxSilentTicks = 64;
 
+    /// <summary>The usual value of <see cref="MaxCopies"/> where there is a limit.</summary>
+    public const int CopiesPerLink = 2;
+
     private const int Choosable = 4;
 
     private readonly Nodes _nodes;
@@ -21,7 +24,9 @@ internal sealed class Trial
     /// <summary>Begins anew.</summary>
     /// <param name="turns">For each client, how often it wants to enter, at most.</param>
     /// <param name="requestLabel">See <see cref="RequestLabel"/>.</param>
-    public Trial(Nodes nodes, Level level, int[] turns, string? requestLabel = null)
+    /// <param name="hasSendQueue">See <see cref="SendQueueProbe"/>. It is called only if a verdict depends on it.
+    /// </param>
+    public Trial(Nodes nodes, Level level, int[] turns, string? requestLabel = null, Func<bool>? hasSendQueue = null)
     {
         (_nodes, _level, _turns) = (nodes, level, turns);
         _members =
@@ -29,7 +34,8 @@ internal sealed class Trial
             .. turns.Select((_, place) => new Member(nodes.Begin(place + 1, turns.Length), turns.Length, requestLabel)),
         ];
         Network = new Network(Count);
-        _judge = new Judge(level, _members, Network);
+        _judge = new Judge(level, _members, Network, hasSendQueue ?? (() => false));
+        MaxCopies = level.HasLoss ? CopiesPerLink : null;
         Drain = new Drain(this);
         Drain.Renew();
         foreach (Member who in _members.Where(member => member.Life.Answer.Send.Count > 0))
@@ -41,9 +47,10 @@ internal sealed class Trial
     /// <summary>The messages.</summary>
     public Network Network { get; }
 
-    /// <summary>A lossy link with this many copies of a message drops those of later steps, or a node that retransmits
-    /// on every input would flood it. Null for no limit, as in schedules that were saved without one.</summary>
-    public int? MaxCopies { get; set; } = 2;
+    /// <summary>A link with this many copies of a message drops those of later steps, or a node that retransmits on
+    /// every input would flood it. Null for no limit, as on reliable links and in schedules saved without one.
+    /// </summary>
+    public int? MaxCopies { get; set; }
 
     /// <summary>How many clients there are.</summary>
     public int Count => _members.Length;
@@ -112,7 +119,7 @@ internal sealed class Trial
     /// <summary>The number of entries into the critical section.</summary>
     public int Entries => _judge.Entries;
 
-    /// <summary>A harmless departure from Lamport's clock rules, if there was one.</summary>
+    /// <summary>A harmless departure from the interface or from Lamport's clock rules, if there was one.</summary>
     public string? Remark => _judge.Remark;
 
     /// <summary>Whether nothing happens any more unless somebody wants to enter, or time passes.</summary>
@@ -402,8 +409,8 @@ internal sealed class Trial
     {
         bool isRequest = who.Outbox.IsRequest(message);
         Sent? source = step.Kind == EventKind.Tick ? Network.Original(who.Id, message) : step.Got;
-        bool isSurplus = _level.HasLoss
-            && Network.On(who.Id, message.To).Count(one => message.IsCopyOf(one.Message)) >= MaxCopies;
+        bool isSurplus = MaxCopies is { } limit
+            && Network.On(who.Id, message.To).Count(one => message.IsCopyOf(one.Message)) >= limit;
         Token? about = isRequest ? new Token(message.Clock!.Value, who.Id) : source?.About ?? who.Own;
         return new Sent(who.Id, message.To, message, about ?? new Token(0, who.Id), Steps.Count + 1)
         {

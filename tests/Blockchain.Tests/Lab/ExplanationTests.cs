@@ -50,11 +50,49 @@ public sealed class ExplanationTests
         Grades.Json(verdict).Should().Contain($"\"unorderedEntries\":{entries}");
     }
 
+    [ProgramTheory("python3")]
+    [InlineData("lamport resend-always", "the links carried only 2 copies of a message at a time")]
+    [InlineData("lamport clocked-acks", "clock could not be checked for responses to messages")]
+    [InlineData("lamport stop-and-wait", null)]
+    public void A_pass_names_the_allowance_that_its_transport_needed(string node, string? allowance)
+    {
+        Verdict verdict = Corpus.Grade(node, Corpus.LevelOf("exclusion"), FewSeeds);
+
+        verdict.Broken.Should().BeNull(verdict.Summary);
+        verdict.Unchecked?.Split(',')[0].Should().Be(allowance);
+        Reasons.Unchecked([verdict]).Should().HaveCount(allowance is null ? 0 : 1);
+    }
+
+    [ProgramFact("python3")]
+    public void A_flood_fails_by_the_messages_in_flight_before_the_limit_on_steps()
+    {
+        Verdict verdict = Grade("exclusion", """
+            import json, sys
+            for line in sys.stdin:
+                event = json.loads(line)
+                me = event.get("me") or me
+                send = [{"to": 2 if me == 1 else 1, "kind": "echo", "clock": 1}] * 50
+                print(json.dumps({} if event["type"] == "init" else {"send": send}), flush=True)
+            """);
+
+        verdict.Broken.Should().Be(Rule.Progress);
+        verdict.Schedule!.Steps.Count.Should().BeLessThan(200);
+        verdict.Explanation.Should().Contain("so they multiply").And.NotContain("(lost)");
+    }
+
+    [ProgramFact("python3")]
+    public void An_entry_in_response_to_init_earns_a_remark()
+    {
+        Verdict verdict = Corpus.Grade("agrawala plain enters-on-init", Corpus.LevelOf("exclusion"), FewSeeds);
+
+        verdict.Broken.Should().BeNull(verdict.Summary);
+        verdict.Remark.Should().Contain("responds to \"init\" with \"enter\"");
+    }
+
     [ProgramFact("python3")]
     public void A_crash_within_a_run_of_ticks_is_shown_at_its_tick()
     {
-        using TemporaryFolder folder = new();
-        File.WriteAllText(folder.File("node.py"), """
+        Verdict verdict = Grade("loss", """
             import sys
             for line in sys.stdin:
                 ticks = ticks + 1 if "tick" in line else 0
@@ -62,8 +100,6 @@ public sealed class ExplanationTests
                 print("at", ticks)
                 print("{}")
             """);
-
-        Verdict verdict = ExamTests.Judge(() => ExamTests.Start($"python3 \"{folder.File("node.py")}\""), "loss", 1);
 
         verdict.Broken.Should().Be(Rule.Program);
         verdict.Explanation.Should().Contain("timer ticks 10 times").And.Contain("note: at 9")
@@ -106,4 +142,11 @@ public sealed class ExplanationTests
             {"schedule":{"level":"loss","checks":"safety","clients":2,"events":[
             {"kind":"tick","client":1,"from":0,"cause":0,"place":0,"message":null,"ticks":{{{ticks}}}}]}}
             """)).Message.Should().Contain("run of ticks");
+
+    private static Verdict Grade(string level, string python)
+    {
+        using TemporaryFolder folder = new();
+        File.WriteAllText(folder.File("node.py"), python);
+        return ExamTests.Judge(() => ExamTests.Start($"python3 \"{folder.File("node.py")}\""), level, 1);
+    }
 }

@@ -20,6 +20,15 @@ class SkipsReplies(Lamport):
         return self.is_first()
 
 
+class EntersOnInit(Lock):
+    """Says "enter" in response to init, which is harmless because the lab ignores it."""
+    is_started = False
+
+    def try_enter(self):
+        was_started, self.is_started = self.is_started, True
+        return super().try_enter() or not was_started
+
+
 class NoTieBreak(Timestamped):
     """Compares clocks only."""
     def rank(self, clock, who):
@@ -155,6 +164,14 @@ class EntersAfter(Lock):
     """Enters anyway after a timeout."""
     def may_enter(self):
         return super().may_enter() or self.ticks_waited >= self.limit
+
+
+class TrustsLateAck(Selective):
+    """Takes an ack for a reply if it comes shortly after a timeout."""
+    def on_ack(self, who, number):
+        super().on_ack(who, number)
+        if self.limit <= self.lock.ticks_waited < self.limit + 100:
+            self.lock.missing.discard(who)
 
 
 class MajorityAfter(Agrawala):

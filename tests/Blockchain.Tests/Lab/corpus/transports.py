@@ -145,6 +145,35 @@ class StopAndWait(Selective):
         return previous not in self.pending and super().is_due(packet, cause)
 
 
+class ClockedAcks(StopAndWait):
+    """Puts the current clock in each ack, so a message that an ack lets out has an older one."""
+
+    def acknowledge(self, who, number):
+        self.wire.append({"to": who, "kind": "ack", "number": number, "clock": self.lock.clock})
+
+    def receive(self, message):
+        if message["kind"] == "ack":
+            self.lock.observe(message["clock"])
+        super().receive(message)
+
+
+class Window(GoBackN):
+    """Keeps at most two messages in flight on a link. The ack that lets out another often rides on data."""
+
+    def is_due(self, packet, cause):
+        earlier = packet.message["to"], packet.message["number"] - 2
+        return earlier not in self.pending and super().is_due(packet, cause)
+
+    def flush(self, cause):
+        super().flush(cause)
+        if self.unanswered is not None and all(message["to"] != self.unanswered for message in self.wire):
+            self.wire.append({"to": self.unanswered, "kind": "ack", "received": self.expected[self.unanswered]})
+
+    def step(self, event):
+        self.unanswered = event["from"] if event["type"] == "message" and event["kind"] != "ack" else None
+        return super().step(event)
+
+
 class ResendOnWant(Selective):
     """Also repeats everything unacknowledged ahead of a new request."""
 

@@ -1,0 +1,19 @@
+namespace Blockchain.Lab.Schedules;
+
+/// <summary>Finds out whether a node holds messages back until one with a clock arrives, as a send window with
+/// piggybacked acknowledgments does. A queued message keeps its clock, which from outside looks like a clock that runs
+/// backward.</summary>
+internal static class SendQueueProbe
+{
+    private const int Seeds = 100;
+
+    /// <summary>Looks for a queued request. No other message shows when it was created.</summary>
+    /// <param name="search">A search on FIFO links that does not check clocks.</param>
+    public static bool Finds(Search search, int clients) =>
+        Enumerable.Range(1, Seeds).Any(seed => HasQueuedRequest(search.Run((ulong)seed, clients)));
+
+    private static bool HasQueuedRequest(Trial trial) => trial.Network.All
+        .Where(sent => sent.IsRequest)
+        .DistinctBy(sent => (sent.From, sent.To, sent.Name))
+        .Any(first => trial.Steps[first.Step - 1].Got?.Message?.Clock is not null);
+}
