@@ -8,6 +8,10 @@ namespace Blockchain.Lab.Exams;
 /// <param name="Title">Introduces the diagram, such as "Shortest schedule found".</param>
 internal sealed record Counterexample(Trial Trial, string Title, ulong? Seed = null)
 {
+    /// <summary>Why reliable links have dropped messages.</summary>
+    public static readonly string DroppedCopies = $"the links carried only {Trial.CopiesPerLink} copies of a message "
+        + "at a time, because the node floods them with retransmissions";
+
     /// <summary>Whether it is worth looking for a shorter schedule.</summary>
     public bool CanShrink { get; init; }
 
@@ -28,6 +32,7 @@ internal sealed record Counterexample(Trial Trial, string Title, ulong? Seed = n
             text.Append($"Before that: {other.Text}{why}\n");
         }
 
+        text.Append(Trial.HasDroppedCopies ? $"In this schedule, {DroppedCopies}.\n" : null);
         if (!Trial.IsOver)
         {
             string promise = Rule == Rule.Order ? "promise timestamp order" : "use Lamport clocks";

@@ -84,7 +84,7 @@ internal sealed class LevelRun : IDisposable
 
         Confirm(trial);
         string summary = $"the replayed schedule only ({applied} of {schedule.Length} events still apply)";
-        string? gap = Unchecked(trial.UnorderedEntries, trial.Entries);
+        string? gap = Unchecked(trial.UnorderedEntries, trial.Entries, trial.HasDroppedCopies);
         return new Verdict(_level, gap is null ? summary : $"{summary}; {gap}")
         {
             Remark = "Run without --replay to search all schedules.",
@@ -268,7 +268,7 @@ internal sealed class LevelRun : IDisposable
         IReadOnlyDictionary<int, double> costs = _totals.MessagesPerEntry;
         string seeds = $" (seeds {_options.FirstSeed}..{_options.LastSeed})";
         string? checks = _level.Checks == Checks.All ? null : $"; checked only {CheckNames.Format(_level.Checks)}";
-        string? gap = Unchecked(_totals.UnorderedEntries, _totals.Entries);
+        string? gap = Unchecked(_totals.UnorderedEntries, _totals.Entries, _search.DropsCopies);
         string summary = $"{(_totals.Complete ? "every schedule" : "some schedules")} of {Scope} "
             + $"({_totals.States:n0} states) and {_totals.Schedules:n0} random schedules of "
             + $"{string.Join('/', costs.Keys)} clients{seeds}; {string.Join('/', costs.Values)} messages per entry "
@@ -280,7 +280,7 @@ internal sealed class LevelRun : IDisposable
         return new Verdict(_level, summary) { SeedText = seeds, Remark = _remark, Searched = _totals, Unchecked = gap };
     }
 
-    private string? Unchecked(long unordered, long entries)
+    private string? Unchecked(long unordered, long entries, bool hasDroppedCopies)
     {
         Checks affected = _level.Checks & (Checks.Order | Checks.Clock);
         List<string> gaps = [];
@@ -295,10 +295,9 @@ internal sealed class LevelRun : IDisposable
             gaps.Add("clock could not be checked for responses to messages, because the node queues what it sends");
         }
 
-        if (_search.DropsCopies)
+        if (hasDroppedCopies)
         {
-            gaps.Add($"the links carried only {Trial.CopiesPerLink} copies of a message at a time, because the node "
-                + "floods them with retransmissions");
+            gaps.Add(Counterexample.DroppedCopies);
         }
 
         if (_isStallCutShort)

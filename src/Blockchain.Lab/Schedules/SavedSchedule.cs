@@ -83,6 +83,17 @@ public sealed partial class SavedSchedule
     /// <summary>Applies each event that is still possible, then lets the run finish on a reliable network.</summary>
     internal (Trial Trial, int Applied) Play(Search search)
     {
+        int applied = 0;
+        Trial played = search.RetryFlood(() =>
+        {
+            (Trial trial, applied) = PlayOnce(search);
+            return trial;
+        });
+        return (played, applied);
+    }
+
+    private (Trial Trial, int Applied) PlayOnce(Search search)
+    {
         (Trial trial, int applied) = ApplyEvents(search);
         bool wasBroken = trial.Breaches.Count > 0;
         trial.Settle();
@@ -94,7 +105,7 @@ public sealed partial class SavedSchedule
     private (Trial Trial, int Applied) ApplyEvents(Search search)
     {
         Trial trial = search.Begin(Search.Unlimited(_content.Clients));
-        trial.MaxCopies = _content.MaxCopies;
+        trial.MaxCopies = _content.MaxCopies ?? (search.DropsCopies ? Trial.CopiesPerLink : null);
         Dictionary<int, int> positions = [];
         foreach ((int index, Event saved) in _content.Events.Index().TakeWhile(_ => !trial.IsOver))
         {

@@ -117,6 +117,23 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
         return trial;
     });
 
+    /// <summary>Runs a schedule, and runs it again with a limit on copies if it has flooded the links. Retransmitting
+    /// on every input comes to an end, but only after exponentially many steps. Other nodes get no limit on reliable
+    /// links, because identical messages may each have a meaning.</summary>
+    public Trial RetryFlood(Func<Trial> run)
+    {
+        Trial trial = run();
+        if (!trial.IsEndless || trial.MaxCopies is not null)
+        {
+            return trial;
+        }
+
+        DropsCopies = true;
+        Trial limited = run();
+        DropsCopies = !limited.IsEndless;
+        return DropsCopies ? limited : trial;
+    }
+
     /// <summary>Tries every shorter schedule of two clients, and then of as many with a turn less.</summary>
     /// <param name="rule">The rule that must still break.</param>
     public Trial Tighten(Trial found, Rule rule)
@@ -145,23 +162,7 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
     private bool HasSendQueue()
     {
         _hasSendQueue ??= SendQueueProbe.Finds(
-            new Search(nodes, level with { Checks = Checks.Liveness }, cancel), MinClients);
+            new Search(nodes, level with { Checks = Checks.Liveness }, cancel) { MinClients = MinClients });
         return _hasSendQueue.Value;
-    }
-
-    // Retransmitting on every input comes to an end, but only after exponentially many steps. Identical messages may
-    // each have a meaning, so reliable links drop copies only for a node that has flooded them and works without them.
-    private Trial RetryFlood(Func<Trial> run)
-    {
-        Trial trial = run();
-        if (!trial.IsEndless || trial.MaxCopies is not null)
-        {
-            return trial;
-        }
-
-        DropsCopies = true;
-        Trial limited = run();
-        DropsCopies = !limited.IsEndless && !limited.IsOver;
-        return DropsCopies ? limited : trial;
     }
 }

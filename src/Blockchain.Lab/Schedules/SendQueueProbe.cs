@@ -7,10 +7,14 @@ internal static class SendQueueProbe
 {
     private const int Seeds = 100;
 
+    // A queue that all links share may fill only in a larger group.
+    private const int GroupSizes = 4;
+
     /// <summary>Looks for a queued request. No other message shows when it was created.</summary>
     /// <param name="search">A search on FIFO links that does not check clocks.</param>
-    public static bool Finds(Search search, int clients) =>
-        Enumerable.Range(1, Seeds).Any(seed => HasQueuedRequest(search.Run((ulong)seed, clients)));
+    public static bool Finds(Search search) => Enumerable.Range(1, Seeds)
+        .Select(seed => search.Run((ulong)seed, Math.Min(Search.MaxClients, search.MinClients + (seed % GroupSizes))))
+        .Any(HasQueuedRequest);
 
     private static bool HasQueuedRequest(Trial trial) => trial.Network.All
         .Where(sent => sent.IsRequest)

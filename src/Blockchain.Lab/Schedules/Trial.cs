@@ -52,6 +52,9 @@ internal sealed class Trial
     /// </summary>
     public int? MaxCopies { get; set; }
 
+    /// <summary>Whether a reliable link has dropped a surplus copy.</summary>
+    public bool HasDroppedCopies => !_level.HasLoss && MaxCopies is not null && Network.All.Any(sent => sent.IsSurplus);
+
     /// <summary>How many clients there are.</summary>
     public int Count => _members.Length;
 

@@ -64,6 +64,32 @@ public sealed class ExplanationTests
     }
 
     [ProgramFact("python3")]
+    public void A_flood_of_changing_copies_fails_with_advice_that_replays_once_the_copies_are_unchanged()
+    {
+        using Nodes nodes = new(() => ExamTests.Start(Corpus.Command("lamport resend-counted")));
+        Search search = new(nodes, Corpus.LevelOf("exclusion"), CancellationToken.None);
+        Trial flood = Enumerable.Range(1, 10).Select(seed => search.Run((ulong)seed, 3)).First(trial => trial.IsOver);
+        Verdict failure = new Counterexample(flood, "Flood").ToVerdict();
+
+        Verdict replayed = Corpus.Replay("lamport resend-always", failure.Replay!.AddToHeader("{}"));
+
+        failure.Cause.Should().Contain("Retransmit on ticks, and not on every message");
+        replayed.Broken.Should().BeNull(replayed.Summary);
+        replayed.Summary.Should().EndWith(Counterexample.DroppedCopies);
+    }
+
+    // Its whole search exceeds the time limit, because every input makes it resend a backlog that each tick adds to.
+    [ProgramFact("python3")]
+    public void A_node_that_polls_and_resends_on_every_input_breaks_no_rule_between_outages()
+    {
+        using Nodes nodes = new(() => ExamTests.Start(Corpus.Command("polling resend-always")));
+        Search search = new(nodes, Corpus.LevelOf("loss"), CancellationToken.None);
+
+        new ulong[] { 1, 2, 4, 5 }.Select(seed => search.Run(seed, 2)).Should()
+            .OnlyContain(trial => trial.Breaches.Count == 0 && trial.Entries >= 2);
+    }
+
+    [ProgramFact("python3")]
     public void A_flood_fails_by_the_messages_in_flight_before_the_limit_on_steps()
     {
         Verdict verdict = Grade("exclusion", """

@@ -174,6 +174,13 @@ class Window(GoBackN):
         return super().step(event)
 
 
+class SharedWindow(Window):
+    """Keeps one message in flight on all links together, so a request waits for another client's reply."""
+
+    def is_due(self, packet, cause):
+        return packet is next(iter(self.pending.values())) and GoBackN.is_due(self, packet, cause)
+
+
 class ResendOnWant(Selective):
     """Also repeats everything unacknowledged ahead of a new request."""
 
@@ -186,6 +193,13 @@ class ResendAlways(Selective):
 
     def is_due(self, packet, cause):
         return True
+
+
+class ResendCounted(ResendAlways):
+    """Numbers its attempts too. The handout rules this out, because the lab cannot tell that they are copies."""
+
+    def encode(self, packet):
+        return {**packet.message, "attempt": packet.attempts}
 
 
 class OnTicks(Selective):
