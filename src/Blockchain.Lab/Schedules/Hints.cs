@@ -39,7 +39,7 @@ internal sealed class Hints(Level level, IReadOnlyList<Member> members, Network 
             return null;
         }
 
-        if (!isTimer && steps.TakeLast(RecentSteps).LastOrDefault(IsFlood) is { } flood)
+        if (!isTimer && LastFlood(steps.TakeLast(RecentSteps)) is { } flood)
         {
             return $"Client {flood.Client} answers one message with several that it has sent before, so they multiply. "
                 + "Retransmit on ticks, and not on every message.";
@@ -75,8 +75,17 @@ internal sealed class Hints(Level level, IReadOnlyList<Member> members, Network 
             : null;
     }
 
-    private bool IsFlood(Step step) =>
-        step.Got is not null && step.Out.Count(sent => network.Original(sent.From, sent.Message!) != sent) > 1;
+    // A retransmission keeps its kind and clock, but may change other fields.
+    private Step? LastFlood(IEnumerable<Step> steps)
+    {
+        HashSet<Sent> originals =
+        [
+            .. network.All.DistinctBy(sent =>
+                (sent.From, sent.To, sent.Message?.Clock is null ? sent.Message?.Fields : sent.Name)),
+        ];
+        return steps.LastOrDefault(step =>
+            step.Got is not null && step.Out.Count(sent => !originals.Contains(sent)) > 1);
+    }
 
     private string? Awaited(Member waiting)
     {
