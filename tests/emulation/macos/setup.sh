@@ -17,6 +17,7 @@ LIST
     cc -Wall -Werror -shared -fPIC -o "$disk/kernel.so" "${suite:?}/macos/kernel.c" -ldl
     cc -Wall -Werror -o "$disk/check" "$suite/macos/check.c"
     copy_built_checkout
+    copy_package_manifests "$disk/packages"
 
     # Root becomes 'nobody' by number, which needs no new account.
     if [ "$(id -u)" = 0 ]; then
@@ -39,8 +40,16 @@ LIST
 copy_built_checkout() (
     lock_build
     build "${root:?}/tests/Quick.slnf" -p:RunAnalyzers=false -p:QuickTier=true
-    # A test reads obj/project.assets.json, so only the subfolders of obj are left out.
-    tar -C "$root" --exclude ./.git --exclude ./artifacts --exclude node_modules --exclude 'obj/*/*' \
-        --exclude bin/Debug -cf - . | tar -C "$mac_checkout" -xf -
+    tar -C "$root" --exclude ./.git --exclude ./artifacts --exclude node_modules --exclude obj --exclude bin/Debug \
+        -cf - . | tar -C "$mac_checkout" -xf -
     unlock_build
 )
+
+# copy_package_manifests FOLDER: NoticesTests reads the packages' licenses from the folder that the restore recorded.
+copy_package_manifests() {
+    local assets=src/Blockchain.Cli/obj/project.assets.json packages
+    packages=$(sed -n '/"packageFolders"/{n;s/^ *"\(.*\)": {}.*/\1/p;}' "$root/$assets")
+    mkdir -p "$1" "$mac_checkout/${assets%/*}"
+    (cd "${packages:?}" && cp --parents -- */*/*.nuspec "$1")
+    printf '{ "packageFolders": { "%s": {} } }\n' "$1" >"$mac_checkout/$assets"
+}
