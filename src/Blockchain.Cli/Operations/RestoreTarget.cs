@@ -73,6 +73,8 @@ internal static class RestoreTarget
     private static async Task<ILedgerStore> TakeAsync(
         PostgresAddress store, ILedgerReader? resumed, CancellationToken cancel)
     {
+        store.EnsureRoomToRead();
+
         // Checked before taking the ledger, which would wait for an active bank and then change its term.
         using (PostgresLedger? ledger = OpenIfPresent(store))
         {

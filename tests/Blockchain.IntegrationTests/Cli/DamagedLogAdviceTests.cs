@@ -1,7 +1,6 @@
 using Blockchain.IntegrationTests.Node;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Open.Node.Http;
-using Blockchain.Tests;
 
 namespace Blockchain.IntegrationTests.Cli;
 
@@ -48,6 +47,9 @@ public sealed class DamagedLogAdviceTests : IDisposable
 
         // Bob has seen none of the lost blocks, and the bank must not serve him before it has heard from Alice.
         await using ProcessRunner bob = ProcessRunner.Start(_data, "client", "--name", "bob", "--bank", _url, "--stay");
+        await Conditions.UntilAsync(
+            async () => (await RunAsync("admin status")).Split('\n').Any(line => line.Trim() == "awaited    alice"),
+            "the bank has heard from Bob and waits for Alice", ProcessRunner.Patience);
         (await RunAsync(Client("alice", "balance"))).Should().Contain("260.00");
         await RunAsync($"reconcile {_url} 320");
         await RunAsync("admin deposit alice 200 --key seen");

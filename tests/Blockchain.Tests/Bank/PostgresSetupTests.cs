@@ -50,6 +50,11 @@ public sealed class PostgresSetupTests(PostgresFixture server)
         (await Assert.ThrowsAsync<StoreFaultException>(() => one.StartBankAsync()))
             .Message.Should().Match("Maximum Pool Size=1 is too small*at least 2*");
 
+        new Release("0.4.0").Unpack("backup-bank.tar.gz", one.PathOf("backup"));
+        (await Assert.ThrowsAsync<StoreFaultException>(one.RestoreAsync))
+            .Message.Should().StartWith("Maximum Pool Size=1 is too small");
+        File.Exists(one.Folder.RestoreMarker).Should().BeFalse();
+
         new Release("0.4.0").Unpack("backup-bank.tar.gz", two.PathOf("backup"));
         await two.RestoreAsync();
         await two.StartBankAsync();

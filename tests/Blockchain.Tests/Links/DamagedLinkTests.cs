@@ -166,6 +166,7 @@ public sealed class DamagedLinkTests : IAsyncLifetime, IDisposable
 
     [Slow]
     [Theory]
+    [InlineData("\"hash\":\"")]
     [InlineData("\"signature\":\"")]
     [InlineData("\"ledger\":\"")]
     [InlineData("\"name\":\"")]

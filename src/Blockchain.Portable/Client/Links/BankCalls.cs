@@ -181,9 +181,29 @@ internal sealed class BankCalls : IDisposable
     public async Task<Hash> AskLedgerAsync(CancellationToken cancellationToken)
     {
         LedgerPageDto page = await Bank.GetLedgerAsync(0, 1, cancellationToken).ConfigureAwait(false);
-        return page.Blocks is [{ Hash: var first }] && Hash.TryParse(first, out Hash ledger)
-            ? ledger
-            : throw new HttpRequestException("the bank has not initialized its ledger yet");
+        if (page.Blocks is not [var first] || !Hash.TryParse(first.Hash, out Hash ledger))
+        {
+            throw new HttpRequestException("the bank has not initialized its ledger yet");
+        }
+
+        if (Contradicts(first, ledger))
+        {
+            throw new HttpRequestException("the bank's first block was damaged in transit: its hash does not match");
+        }
+
+        return ledger;
+    }
+
+    private static bool Contradicts(BlockDto first, Hash ledger)
+    {
+        try
+        {
+            return Hash.Link(Hash.Empty, BlockJson.ToBlock(first).Canonical.Span) != ledger;
+        }
+        catch (FormatFaultException)
+        {
+            return false; // It may have a newer format, and then the join's refusal names the release to install.
+        }
     }
 
     private sealed record Connection(IBankApi Api, LedgerDownload Download);

@@ -19,8 +19,8 @@ public sealed class NodeStore : INodeStore
     public const string SealName = "node.seal";
 
     /// <summary>What a start does about a damaged log.</summary>
-    internal const string AfterDamagedLog = "The node continues from the last intact commit, and downloads what its "
-        + "peers have. Newer blocks and pending transactions that no other node has are lost.";
+    internal const string AfterDamagedLog = "If the intact commits fit its database, the node continues from them and "
+        + "downloads what its peers have. Newer blocks and pending transactions that no other node has are lost.";
 
     private const int Format = 1;
     private const int NoCheckpointOnClose = 1006;
