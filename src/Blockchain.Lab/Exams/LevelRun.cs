@@ -277,7 +277,10 @@ internal sealed class LevelRun : IDisposable
             + (_level.HasLoss && !_isStallCutShort ? $"; outages of up to {Stall.MaxTicks:n0} ticks" : null)
             + (_totals.Complete ? null : "; the search was not exhaustive")
             + (gap is null ? null : $"; {gap}");
-        return new Verdict(_level, summary) { SeedText = seeds, Remark = _remark, Searched = _totals, Unchecked = gap };
+
+        // A clock that seems not to advance may only have waited in the node's queue.
+        string? remark = _search.HasExcusedClock ? null : _remark;
+        return new Verdict(_level, summary) { SeedText = seeds, Remark = remark, Searched = _totals, Unchecked = gap };
     }
 
     private string? Unchecked(long unordered, long entries, bool hasDroppedCopies)

@@ -2,7 +2,7 @@ using Blockchain.Lab.Schedules;
 
 namespace Blockchain.Lab.Pictures;
 
-/// <summary>The beginning of a starving, endless or very long schedule, which is enough to show how it goes on.</summary>
+/// <summary>The start of a starving, endless or very long schedule, which shows how it goes on.</summary>
 /// <param name="Length">The number of steps to show.</param>
 /// <param name="Sequel">A sentence about the remaining steps.</param>
 internal sealed record Excerpt(int Length, string Sequel)

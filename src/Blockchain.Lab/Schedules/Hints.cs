@@ -28,7 +28,10 @@ internal sealed class Hints(Level level, IReadOnlyList<Member> members, Network 
     }
 
     /// <summary>Why a client still waits.</summary>
-    public string? Blocked(Member waiting) => NeverArrived() ?? Awaited(waiting);
+    public string? Blocked(Member waiting) => level.IsOrdered || level.HasLoss
+        ? NeverArrived() ?? Awaited(waiting)
+        : $"{Awaited(waiting)} If the node discards early messages, buffer them instead: this level has no ticks on "
+            .TrimStart() + "which to resend them.";
 
     /// <summary>Why messages do not stop.</summary>
     /// <param name="isTimer">Whether timers keep them going, instead of other messages.</param>

@@ -16,6 +16,7 @@ public sealed class ExplanationTests
     [InlineData("lamport selective releases-once", "loss", "all", "Every copy of \"release", "it may enter")]
     [InlineData("agrawala plain misses-replies", "exclusion", "all", "\"reply\" without a clock", "has no message")]
     [InlineData("lamport selective ignores-clocks", "exclusion", "all", "that is later than", "\"ack\"")]
+    [InlineData("lamport go-back-n", "reorder", "all", "discards early messages, buffer them", "Every copy")]
     public void A_hint_fits_the_mistake(string node, string level, string checks, string right, string wrong) =>
         Corpus.Grade(node, Corpus.LevelOf(level, checks), FewSeeds).Cause.Should().Contain(right).And.NotContain(wrong);
 
@@ -59,6 +60,7 @@ public sealed class ExplanationTests
         Verdict verdict = Corpus.Grade(node, Corpus.LevelOf("exclusion"), FewSeeds);
 
         verdict.Broken.Should().BeNull(verdict.Summary);
+        verdict.Remark.Should().BeNull();
         verdict.Unchecked?.Split(',')[0].Should().Be(allowance);
         Reasons.Unchecked([verdict]).Should().HaveCount(allowance is null ? 0 : 1);
     }
