@@ -1,5 +1,5 @@
 # Publishes a tagged commit: the archives and their checksums as a release, and the lessons on GitHub Pages.
-# This workflow has not run on GitHub yet. docs/development.md lists the settings that it needs.
+# This workflow has not run on GitHub yet. CONTRIBUTING.md lists the settings that it needs.
 name: release
 
 on:
