@@ -5,7 +5,7 @@ using Blockchain.Tests;
 
 namespace Blockchain.IntegrationTests.Cli;
 
-/// <summary>Books a year with the commands of "A download from your bank", and makes mistakes along the way.</summary>
+/// <summary>Books a year with the commands of "Book a transaction download", and makes mistakes on the way.</summary>
 public sealed class MonthlyStatementTests : IDisposable
 {
     private const int Rent = 45;
@@ -13,7 +13,8 @@ public sealed class MonthlyStatementTests : IDisposable
 
     private static readonly string[] Guide =
     [
-        .. File.ReadAllText(Repository.PathOf("docs", "lists.md")).Split("### A download from your bank")[1].Split('\n')
+        .. File.ReadAllText(Repository.PathOf("docs", "bookkeeping.md"))
+            .Split("### Book a transaction download")[1].Split("### Overlapping downloads")[0].Split('\n')
             .Where(line => line.StartsWith("   blockchain ", StringComparison.Ordinal)),
     ];
 
@@ -137,7 +138,7 @@ public sealed class MonthlyStatementTests : IDisposable
         await RunAsync(0, Step("refund").Replace("ann", name).Replace("41", $"{latest["block"]}"));
     }
 
-    // As in "Booking time" in statements.md: December's deposits are added, and its rent is subtracted.
+    // As in "Booking time" in audit.md: December's deposits are added, and its rent is subtracted.
     private async Task TieReportToTheBankAsync()
     {
         RunResult report = await ProcessRunner.RunAsync(_data, "report", _bank, "--from", $"{Year}", "--to", $"{Year}");

@@ -71,7 +71,8 @@ public sealed class GuardianGraphTests
     [Fact]
     public async Task In_the_sample_list_of_the_manual_only_the_first_claim_is_open_to_the_treasurer()
     {
-        string csv = File.ReadAllText(Repository.PathOf("docs", "import.md")).Split("```")[1]["csv".Length..].Trim();
+        string csv = File.ReadAllText(Repository.PathOf("docs", "bookkeeping.md"))
+            .Split("### The list of members")[1].Split("```")[1]["csv".Length..].Trim();
         await using Site site = await Site.StartAsync();
         await site.ImportAsync(csv);
 
