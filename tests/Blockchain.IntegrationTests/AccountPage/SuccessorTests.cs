@@ -6,7 +6,7 @@ using Microsoft.Playwright;
 
 namespace Blockchain.IntegrationTests.AccountPage;
 
-/// <summary>Follows "Start a successor ledger" in docs/handover.md with real processes.</summary>
+/// <summary>Follows "Start a successor ledger" in docs/restore.md with real processes.</summary>
 [Collection(BrowserTests.Name)]
 public sealed class SuccessorTests(Chromium browser)
 {
@@ -118,7 +118,7 @@ public sealed class SuccessorTests(Chromium browser)
 
     private static string[] Documented(string command, string placeholder, string value)
     {
-        File.ReadLines(Repository.PathOf("docs", "handover.md")).Select(line => line.Trim())
+        File.ReadLines(Repository.PathOf("docs", "restore.md")).Select(line => line.Trim())
             .Should().Contain($"blockchain {command}");
         return [.. command.Split(' ').Select(word => word.Replace(placeholder, value))];
     }

@@ -51,7 +51,7 @@ public sealed class RestoreDrillTests : IAsyncLifetime
         string[] setUp = Guide("Run on several machines");
         ProcessRunner bank = Start(Bank, setUp[0] + Store);
         await bank.WaitForOutputAsync("blockchain invite");
-        string invitation = (await RunAsync(Bank, "scripts/blockchain invite")).Output.Split('"')[1];
+        string invitation = (await RunAsync(Bank, "blockchain invite")).Output.Split('"')[1];
         string join = setUp[1].Replace("https://10.0.0.5:8000/#...", invitation) + " --json --keep-going";
         ProcessRunner[] clients = [Start("drill-alice", join), Start("drill-bob", join.Replace("e alice", "e bob"))];
         foreach (ProcessRunner client in clients)
@@ -79,17 +79,17 @@ public sealed class RestoreDrillTests : IAsyncLifetime
         await _stopLoad.CancelAsync();
         await load;
 
-        RunResult ledger = await RunAsync(Bank, $"scripts/blockchain export '{invitation}'");
+        RunResult ledger = await RunAsync(Bank, $"blockchain export '{invitation}'");
         Settled(ledger.Lines).Should().OnlyHaveUniqueItems()
             .And.Contain(clients.SelectMany(client => Settled(client.Output.All)));
-        await RunAsync("drill-alice", $"scripts/blockchain verify '{invitation}' alice");
+        await RunAsync("drill-alice", $"blockchain verify '{invitation}' alice");
     }
 
     private static string[] Guide(string section, string page = "operations.md") =>
     [
         .. File.ReadLines(Path.Combine(AppContext.BaseDirectory, page))
             .SkipWhile(line => line != $"## {section}").Skip(1).TakeWhile(line => !line.StartsWith('#'))
-            .Select(line => line.Trim()).Where(line => line.StartsWith("scripts/", StringComparison.Ordinal)),
+            .Select(line => line.Trim()).Where(line => line.StartsWith("blockchain ", StringComparison.Ordinal)),
     ];
 
     private static string[] Settled(IEnumerable<string> lines) =>
@@ -126,7 +126,7 @@ public sealed class RestoreDrillTests : IAsyncLifetime
 
     private ProcessRunner Start(string machine, string line)
     {
-        line = line.Replace("scripts/blockchain", $"exec {TestedProgram.ShellCommand}")
+        line = $"exec {TestedProgram.ShellCommand}{line["blockchain".Length..]}"
             .Replace("/backups", $"'{_elsewhere.Path}'");
         string[] command = [.. _machines.Launcher(machine), "sh", "-c", line];
         ProcessRunner process =

@@ -82,7 +82,7 @@ public sealed class TabRecoveryTests(Chromium browser) : IAsyncLifetime
         (await stranger.AsAliceAsync("balance all")).Should().NotContain("bob");
     }
 
-    /// <summary>The steps of docs/handover.md.</summary>
+    /// <summary>The steps under "Hand over the bank" in docs/restore.md.</summary>
     [TabFact]
     public async Task Members_follow_the_bank_to_a_new_address()
     {
