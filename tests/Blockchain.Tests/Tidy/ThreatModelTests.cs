@@ -3,15 +3,15 @@ using System.Text.RegularExpressions;
 namespace Blockchain.Tests.Tidy;
 
 /// <summary>
-/// THREAT-MODEL.md repeats each "Cannot" of security.md, and links to a test's file with the test's name as the text.
+/// THREAT-MODEL.md has every "Cannot" claim, and links to a test's file with the test's name as the text.
 /// </summary>
 public sealed partial class ThreatModelTests
 {
     private static readonly string[] Claims = RowsOf("tests", "THREAT-MODEL.md");
 
     [Fact]
-    public void The_manual_makes_exactly_the_claims_that_are_tested() =>
-        RowsOf("docs", "security.md").Select(ActorAndClaim).Should().Equal(Claims.Select(ActorAndClaim));
+    public void The_manual_has_no_table_of_claims_that_could_go_untested() =>
+        RowsOf("docs", "security.md").Should().BeEmpty();
 
     [Fact]
     public void Every_claim_names_a_test() =>
@@ -29,10 +29,6 @@ public sealed partial class ThreatModelTests
             .SelectMany(table => table.Groups["row"].Captures).Select(row => row.Value),
     ];
 
-    // The pages are in different folders, so the targets of their links differ.
-    private static string ActorAndClaim(string row) =>
-        string.Join('|', LinkTarget().Replace(row, "]").Split('|', StringSplitOptions.TrimEntries), 1, 2);
-
     // "the_bank_s_key" reads as "the bank's key".
     private static IEnumerable<string> TestsIn(string path) => File.Exists(Repository.PathOf(path))
         ? Test().Matches(File.ReadAllText(Repository.PathOf(path)))
@@ -44,9 +40,6 @@ public sealed partial class ThreatModelTests
 
     [GeneratedRegex(@"\[(?<name>[^\]]+)\]\((?<path>[^)]+\.cs)\)")]
     private static partial Regex TestLink();
-
-    [GeneratedRegex(@"\]\([^)]*\)")]
-    private static partial Regex LinkTarget();
 
     [GeneratedRegex(@"public (?:async )?(?:Task|void) (\w+)\(")]
     private static partial Regex Test();
