@@ -160,6 +160,6 @@ internal sealed record NearMiss(string Since, string Now, params string[] Steps)
 
 /// <param name="Releases">Those that differ from this version, oldest first.</param>
 /// <param name="Then">What they give, in the form of <see cref="NearMiss.Now"/>.</param>
-/// <param name="Kind">The name of its row in docs/upgrading.md or docs/reference/older-releases.md.</param>
+/// <param name="Kind">The name of its row in UPGRADING.md.</param>
 /// <param name="WrongResult">What justifies the difference.</param>
 internal sealed record Difference(string[] Releases, string Then, string Kind, string WrongResult);

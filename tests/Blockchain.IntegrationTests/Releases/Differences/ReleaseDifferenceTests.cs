@@ -99,9 +99,7 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
             .And.OnlyContain(reply => reply.Contains("_BEFORE") && !reply.Contains("SUCCESS"));
     }
 
-    private static async Task<string> ReadUpgradeNotesAsync() =>
-        await File.ReadAllTextAsync(Repository.PathOf("docs", "upgrading.md"))
-            + await File.ReadAllTextAsync(Repository.PathOf("docs", "reference", "older-releases.md"));
+    private static Task<string> ReadUpgradeNotesAsync() => File.ReadAllTextAsync(Repository.PathOf("UPGRADING.md"));
 
     private static Result ResultOf(Input input, ILookup<string, Booking> ledger)
     {

@@ -1,7 +1,7 @@
 namespace Blockchain.IntegrationTests.Releases.Differences;
 
 /// <summary>A kind of input that a release booked and this version stops.</summary>
-/// <param name="Kind">Its name in docs/upgrading.md or docs/reference/older-releases.md.</param>
+/// <param name="Kind">Its name in UPGRADING.md.</param>
 /// <param name="WrongResult">What the release does with such input, for at least some of its authors.</param>
 internal sealed record Stop(string Kind, string WrongResult)
 {
