@@ -102,7 +102,8 @@ public sealed partial class TextTests
         HashSet<string> pages =
         [
             .. Repository.Files("src", "*.md").Concat(Repository.Files("tests", "*.md"))
-                .Concat(Repository.Files("docs", "*.md")).Append("README.md").Select(path => Path.GetFileName(path)),
+                .Concat(Repository.Files("docs", "*.md")).Concat(Directory.GetFiles(Repository.Root, "*.md"))
+                .Select(path => Path.GetFileName(path)),
         ];
         Offences(
                 Sources,
