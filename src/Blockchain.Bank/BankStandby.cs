@@ -96,11 +96,13 @@ public static class BankStandby
         }
 
         store.Close();
-        throw new StoreFaultException(
-            $"{address} holds no blocks, but {folder.Key} belongs to a ledger. Specify the right database. If that is "
-                + "lost, run 'blockchain restore' with --store. Or load a dump into a new database, since this one now "
-                + $"has empty tables, give that as --store, and {StorageAdvice.StartRestored}. "
-                + $"{StorageAdvice.RecoveryLimit} {StorageAdvice.NewLedger}");
+        throw new StoreFaultException(StorageAdvice.OnePerLine(
+            $"{address} holds no blocks, but {folder.Key} belongs to a ledger.",
+            "If the ledger is in another database, give that database as --store.",
+            $"If the database is lost, run 'blockchain restore' with --store. {StorageAdvice.RecoveryLimit}",
+            "Or, since this database now has empty tables, load a dump into a new database, give that as --store, "
+                + $"and {StorageAdvice.StartRestored}. The same deposits may be lost.",
+            StorageAdvice.NewLedger));
 
         // A bank that could not go on had better say so before it is needed.
         void Follow(ILedgerReader ledger)

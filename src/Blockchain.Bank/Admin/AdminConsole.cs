@@ -41,7 +41,9 @@ internal sealed record AdminConsole(TextWriter Notices, Func<string, Task<string
         if (action == DoubtAction.Stop)
         {
             throw new CliException(
-                ExitCode.Failed, "--strict does not accept a doubt; nothing was booked. To accept it, add --yes.");
+                ExitCode.Failed,
+                "the input is ambiguous and --strict is set, so nothing was booked. To accept the warnings, add "
+                    + "--yes.");
         }
 
         if (action == DoubtAction.Ask && !await ConfirmAsync($"{verb} anyway?"))

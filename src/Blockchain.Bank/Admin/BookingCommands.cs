@@ -27,7 +27,8 @@ internal static class BookingCommands
     [
         new("--column ROLE=HEADING", "Use this column for a role; repeatable. A position such as #3 can be a HEADING."),
         new("--where HEADING=VALUE", "Keep only the file's rows that have this value; repeatable."),
-        new("--sign positive|negative", "Keep only the file's rows with such amounts. Deposits lose their minus sign."),
+        new("--sign positive|negative", "Keep only the rows whose amount has this sign. A negative amount is then "
+            + "deposited without its minus sign."),
         new("--ignore HEADING", "Disregard this column of the file; repeatable."),
         new("--strict-columns", "Refuse a file with an unused column that --ignore does not name."),
     ];
@@ -35,8 +36,9 @@ internal static class BookingCommands
     private static readonly AdminParameter[] AnyDeposit =
     [
         new("--date DATE", "Value date of the deposit, or of the file's rows that have none."),
-        new($"{ListSyntax.DateOrder} dmy|mdy|ymd", "The order of day, month and year; admits two-digit years."),
-        new(Strict, "Hold rows that may be deposited already or were returned, and stop at any other doubt."),
+        new($"{ListSyntax.DateOrder} dmy|mdy|ymd", "The order of day, month and year in the file's dates. With this "
+            + "option, a year may have two digits."),
+        new(Strict, "Skip rows that look like duplicates or reversed payments. Fail on any other ambiguous input."),
         new($"{ExpectedTotal.Option} AMOUNT", "Book nothing unless all balances would then add up to this."),
         new(AllowSimilar, "Accept a deposit that seems to repeat an earlier one under another key."),
         .. AnyBooking,
@@ -90,7 +92,7 @@ internal static class BookingCommands
             OtherForm = DepositList,
         },
         new("limit", [AdminParameter.Account, new("AMOUNT", "The credit limit; 0 for none."), LockOut], "bob 100",
-            "Lets a balance fall to minus AMOUNT.", Limit),
+            "Sets an account's credit limit to AMOUNT.", Limit),
         new("close", Closing, "bob", "Permanently closes an account whose balance is zero.", Close)
         {
             Effect = AdminEffect.SeveralSteps,
@@ -157,9 +159,10 @@ internal static class BookingCommands
         Arguments arguments, CommandWord name, CommandWord text, string? date, AdminConsole console)
     {
         ThrowIfInvalid(MemberCells.ValueOf(text.Text) < 0
-            ? $"the amount must be positive, not {FieldText.Excerpt(text.Text)}. Only the account can lower "
-                + "its balance: 'refund BLOCK' corrects a deposit, and 'withdraw AMOUNT' an opening balance. For an "
-                + "unclaimed account, run them with 'client --manage INVITATION'."
+            ? $"the amount must be positive, not {FieldText.Excerpt(text.Text)}. Only the account's own key "
+                + "can lower its balance. At its client, run 'refund BLOCK' to correct a deposit, or 'withdraw "
+                + "AMOUNT' to correct an opening balance. If the account is unclaimed, start that client with "
+                + "'client --manage INVITATION'."
             : null);
         string? key = arguments["--key"];
         ParseFault? badMemo = arguments.ReadMemo(2, out string memo);

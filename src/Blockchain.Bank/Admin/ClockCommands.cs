@@ -16,7 +16,7 @@ internal static class ClockCommands
         new("finalize", [new("DATE", "A past day, month or year: 2026-05-17, 2026-05 or 2026."), Zone], "2026-05",
             "Makes statements final up to a past day, month or year.", Finalize),
         new("confirm-date", [new("DATE", "Today's date, such as 2026-05-17."), Zone], "2026-05-17",
-            "Confirms a clock that the bank doubts. DATE is today.", Confirm),
+            "Confirms today's date after the bank has reported a clock jump.", Confirm),
     ];
 
     private static AdminAction? Finalize(AdminLine line)

@@ -45,8 +45,9 @@ internal sealed record DepositCheck
         string conflict = use.IsRetry
             ? $"{order.Key} is already deposited in block {index}; only the date differs: "
                 + $"{(date is null ? "none" : $"{date:O}")} was recorded. Do not repeat the same deposit. "
-                + "A different one needs a new key, and another download from the bank a new prefix with --strict. "
-                + "First remove its rows that were booked with another date or none, or they may be deposited twice."
+                + "If this is a different deposit, give it a new key. If it comes from another transaction download, "
+                + "give that file a new prefix with --strict, but first remove the rows that were booked with "
+                + "another date or none, because they could be deposited twice."
             : KeyUse.Of(transfer with { Memo = first.Memo }, ledger).IsRetry
                 ? $"{order.Key} is already deposited in block {index}, with the memo \"{first.Memo}\". Use a new key "
                     + "only for a second deposit."

@@ -64,7 +64,7 @@ internal sealed record ListRequest(
     /// <summary>Shows the remarks and doubts, and asks whether to book the rows that are ready.</summary>
     /// <param name="warnings">They refuse the list whatever the answer, so with any there is no question.</param>
     /// <param name="plan">The rows as a table.</param>
-    /// <exception cref="CliException">The operator declines, or --strict does not accept a doubt.</exception>
+    /// <exception cref="CliException">The operator declines, or --strict refuses ambiguous input.</exception>
     public async Task ReviewAsync(
         string[]? remarks, string[]? doubts, string[] warnings, IEnumerable<string> states, Func<string[]> plan,
         string verb)

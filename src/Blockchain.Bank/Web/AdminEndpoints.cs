@@ -80,7 +80,7 @@ internal static class AdminEndpoints
         routes.MapPost(AdminRoutes.Finalize, admin.FinalizeAsync).WithName("finalizePeriod")
             .WithSummary("Makes statements final up to a past day.");
         routes.MapPost(AdminRoutes.ConfirmDate, admin.ConfirmDateAsync).WithName("confirmDate")
-            .WithSummary("Confirms a clock that the bank doubts.");
+            .WithSummary("Confirms today's date after the bank has reported a clock jump.");
         routes.MapPost(ClassRoutes.Plan, (ClassPlan plan, [FromServices] Classroom room, CancellationToken cancel) =>
             room.RenewAsync(Complete(plan), cancel)).ExcludeFromDescription();
         MapTreasurer(

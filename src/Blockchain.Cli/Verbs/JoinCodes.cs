@@ -33,7 +33,7 @@ internal static class JoinCodes
             throw new CliException(
                 ExitCode.Failed,
                 $"{folders.Bank} has no browser link for the bank at {options.Bank.Authority}. Start that bank with "
-                    + "--web, and give its data directory with --data. Or stop it and give --allow-remote "
+                    + "--web, and give its data folder with --data. Or stop it and give --allow-remote "
                     + "instead of --bank, so that 'ui' starts its own.");
         }
     }

@@ -28,7 +28,8 @@ internal static class JoinSettings
     private static readonly Setting<IPAddress[]> Proxies = WebListenerSettings.Proxies();
 
     private static readonly Setting<int> Size = new(
-        "--web-class", "How many students may attend with --join. With --bank, there is a class only if this is given.",
+        "--web-class",
+        "How many students may attend with --join. With --bank, this option is required to run a class.",
         "N", $"{WebListenerOptions.MaxClassSize}", Texts.Number(1, WebListenerOptions.MaxClassSize));
 
     public static IReadOnlyList<Symbol> Symbols => [Join, Listen.Option, Url.Option, Proxies.Option, Size.Option];

@@ -21,10 +21,10 @@ public static class VerifyVerb
     {
         Argument<string[]> sources = new("SOURCE")
         {
-            Description = "A folder of a stopped bank or node, or of a client, the data folder with all of them, the "
-                + "name of a client or node in it, the address of a running bank, client or node, PostgreSQL as bank "
-                + "--store names it, a backup, a ZIP file from the account page, or a file of 'export' or 'receipt' (- "
-                + "for standard input).",
+            Description = "What to verify. A folder can be a client's, a stopped bank's or node's, a backup or a whole "
+                + "data folder. A name selects a client or node in the data folder. An address can be that of a "
+                + "running bank, client or node, or a PostgreSQL address as for 'bank --store'. A file can be an "
+                + "export, a receipt or a ZIP file from the account page; - reads standard input.",
             Arity = ArgumentArity.OneOrMore,
         };
         Setting<string> data = CommonSettings.Data();

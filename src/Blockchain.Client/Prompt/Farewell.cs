@@ -87,7 +87,8 @@ public sealed class Farewell(IClientSession session, TimeProvider time, Action<s
 
         if (await _queries.HasPendingRetryAsync())
         {
-            tell("warning: after a restart, a retry is collected even if it was paid by hand. Check 'history' then.");
+            tell("warning: a retry of a failed collection is pending. The next start collects it even if it was paid "
+                + "by hand in the meantime, so check 'history' for a double payment then.");
         }
     }
 }

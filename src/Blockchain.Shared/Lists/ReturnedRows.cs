@@ -44,9 +44,9 @@ internal static class ReturnedRows
         string others = RowFilter.Note(" The same applies to lines", more.Select(pair => pair.Payment)) ?? "";
         var doubt = new ListDoubt(
             payment.Line,
-            $"line {back.Line} may return this payment: it has the same account and amount, and is left out for its "
-                + "sign. If so, the payment must not be booked, or needs a refund if it already is. If not, remove "
-                + $"line {back.Line}.{others}")
+            $"line {back.Line} may be a reversal of this payment: it has the same account and amount, and is left out "
+                + "for its sign. If so, the payment must not be booked, or needs a refund if it already is. If not, "
+                + $"remove line {back.Line}.{others}")
         {
             Rows = [.. pairs.Select(pair => pair.Payment.Line)],
         };
@@ -66,8 +66,9 @@ internal static class ReturnedRows
 
     private static ListDoubt DescribeForTreasurer((CsvRecord Payment, CsvRecord Return) pair)
     {
-        string text = $"line {pair.Return.Line} may return this payment, because it pays the same amount to the same "
-            + "payer. If so, neither row is booked. If this one is deposited already, the member gives it back.";
+        string text = $"line {pair.Return.Line} may be a reversal of this payment, because it pays the same amount to "
+            + "the same payer. If so, neither row is booked. If this one is deposited already, the member gives it "
+            + "back.";
         return new ListDoubt(pair.Payment.Line, text) { Rows = [pair.Payment.Line], Return = pair.Return.Line };
     }
 

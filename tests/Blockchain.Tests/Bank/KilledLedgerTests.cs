@@ -77,10 +77,11 @@ public sealed class KilledLedgerTests : IDisposable
         byte[] database = File.ReadAllBytes(Files.Database);
 
         ((Action)(() => SqliteLedgerStore.Open(Files, mayBegin: false)))
-            .Should().Throw<StoreFaultException>().WithMessage("*holds no blocks*ledger.db-wal*--new-ledger*");
+            .Should().Throw<StoreFaultException>().WithMessage("*holds no blocks*ledger.db-wal*--new-ledger*")
+            .Which.Message.Split("\n  - ").Should().HaveCount(5, "each of the four remedies has a line");
         File.ReadAllBytes(Files.Database).Should().Equal(database, "what a start refuses is left as it was found");
         using SqliteLedger copy = SqliteLedger.OpenStopped(Files);
-        copy.FindFault(0).Should().Contain("holds no blocks");
+        copy.FindFault(0).Should().Contain("holds no blocks").And.NotContain("\n");
     }
 
     [Fact]

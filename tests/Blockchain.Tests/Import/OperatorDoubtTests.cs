@@ -167,7 +167,7 @@ public sealed class OperatorDoubtTests
 
         result.Rows.Select(row => $"{row.Line} {row.Date} {row.Status}")
             .Should().Equal("2 2020-05-05 SUCCESS", "4 2020-05-01 HELD", "6 2020-05-02 SUCCESS");
-        result.Notes.Should().ContainMatch("line 4 is held: line 3 may return this payment*");
+        result.Notes.Should().ContainMatch("line 4 is held: line 3 may be a reversal of this payment*");
     }
 
     [Fact]
@@ -182,7 +182,7 @@ public sealed class OperatorDoubtTests
 
         (await site.BalancesAsync()).Should().EndWith("bob 10.00");
         (await DepositAsync(site, "date,to,amount\n2020-05-05,bob,10\n2020-05-06,bob,-10", "--key", "x", "--sign", "+"))
-            .Doubts.Should().ContainMatch("*may return*").And.ContainMatch("*already has a deposit*");
+            .Doubts.Should().ContainMatch("*a reversal*").And.ContainMatch("*already has a deposit*");
     }
 
     [Fact]
@@ -269,7 +269,7 @@ public sealed class OperatorDoubtTests
         string[] words = ["deposit", "ann", "30", "/", "3", "--key", "k", "--date", "3/5/20", "--date-order", "mdy"];
 
         (await RunAsync(site, "n", words)).Should().Match("ann would receive*30.00*warning: *anyway?*not confirmed*");
-        (await RunAsync(site, null, [.. words, "--strict"])).Should().Contain("does not accept");
+        (await RunAsync(site, null, [.. words, "--strict"])).Should().Contain("--strict is set");
         (await RunAsync(site, null, words)).Should().Match("warning: *receives a deposit of 30.00*2020-03-05*");
         (await RunAsync(site, "n", [.. words, "--strict"])).Should().Contain("deposited before");
         (await RunAsync(site, null, [.. words[..^1], "myd"])).Should().Contain("takes dmy, mdy or ymd");

@@ -78,7 +78,7 @@ public sealed class SignedListTests : IDisposable
         (await _alice.PayAsync(Csv, "--sign + --key k --strict")).Exit.Should().Be(1);
         _alice.Answer = "n";
         (await _alice.PayAsync(Csv, "--sign + --key k")).Output
-            .Should().Match("*warning: line 2: line 4 may return this payment*k:bob:1*READY*pay anyway?*");
+            .Should().Match("*warning: line 2: line 4 may be a reversal of this payment*k:bob:1*READY*pay anyway?*");
         _alice.Recorded.Should().BeEmpty();
         _alice.Answer = null;
         (await _alice.PayAsync(Csv, "--sign + --key k")).Exit.Should().Be(0);

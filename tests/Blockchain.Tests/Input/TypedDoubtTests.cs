@@ -32,7 +32,7 @@ public sealed class TypedDoubtTests : IDisposable
 
         (int exit, string output) = await _alice.RunAsync($"t bob --strict 3 {memo}");
 
-        (exit, output.Contains("--strict does not accept"), output.Contains("[y/N]")).Should().Be((1, true, false));
+        (exit, output.Contains("--strict is set"), output.Contains("[y/N]")).Should().Be((1, true, false));
         _alice.Recorded.Should().BeEmpty();
     }
 
@@ -78,7 +78,7 @@ public sealed class TypedDoubtTests : IDisposable
         (_alice.Answer, _alice.IsScripted) = ("n", true);
 
         (await _alice.RunAsync("t bob 1.00 - 2026 dues")).Output.Should().Match("warning: *SUCCESS*");
-        (await _alice.PayAsync(Returned, "--sign + --key a")).Output.Should().Match("*may return*SUCCESS*");
+        (await _alice.PayAsync(Returned, "--sign + --key a")).Output.Should().Match("*a reversal*SUCCESS*");
         (await _alice.PayAsync(Returned, "--sign + --key b --strict")).Exit.Should().Be(1);
         (await _alice.PayAsync($"{Returned}carol,1,b\n", "--sign + --key c --where x=a --where x=other"))
             .Output.Should().Contain("pay anyway?");

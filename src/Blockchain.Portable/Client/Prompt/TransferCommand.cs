@@ -219,7 +219,8 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
         notice?.Invoke($"{wording.Of(preview.Transfer)}{Replies.Details(preview.Transfer)}");
         return action == DoubtAction.Ask
             ? Confirmation.Needed("the command was not confirmed; nothing was booked.")
-            : Reply.Error(ExitCode.Failed, "refused", "--strict does not accept a doubt; nothing was booked.");
+            : Reply.Error(
+                ExitCode.Failed, "refused", "the input is ambiguous and --strict is set, so nothing was booked.");
     }
 
     private async Task<Reply?> RefuseIfAmbiguousAsync(Command.Transfer command)

@@ -37,6 +37,10 @@ internal static class StorageAdvice
         $"{MoveBank(folder)} Then run 'blockchain restore' with a backup, or put back a complete copy of the folder "
             + $"and {StartRestored}. {RecoveryLimit}";
 
+    /// <summary>For an error with several remedies, of which the reader picks one.</summary>
+    public static string OnePerLine(string problem, params string[] remedies) =>
+        string.Join($"{Environment.NewLine}  - ", [problem, .. remedies]);
+
     private static string MoveFolder(string folder, string process, string reason) =>
         $"With the {process} stopped, move the whole folder {folder} aside and keep it: {reason}.";
 }

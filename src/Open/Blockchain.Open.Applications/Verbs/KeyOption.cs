@@ -13,7 +13,7 @@ internal sealed class KeyOption
 
     public Option<string?> Option { get; } = new("--key")
     {
-        Description = "Idempotency key. Repeating the command with the same key, wallet and data directory resubmits "
+        Description = "Idempotency key. Repeating the command with the same key, wallet and data folder resubmits "
             + "the same transaction.",
         HelpName = "KEY",
     };

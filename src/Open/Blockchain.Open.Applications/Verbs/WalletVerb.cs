@@ -180,7 +180,7 @@ internal static class WalletVerb
 
     private static Command Resend()
     {
-        Argument<string> txid = new("TXID") { Description = "The ID of a transaction sent from this data directory." };
+        Argument<string> txid = new("TXID") { Description = "The ID of a transaction sent from this data folder." };
         return Sending(
             "resend", "Resubmits a stored transfer or record, whichever wallet signed it. It signs nothing new.",
             "blockchain wallet resend 0fe733c7045aa6544667588a4ed502c6643e00541570a27ea05fc18bc2ef320c",

@@ -166,7 +166,9 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
         {
             if (other.Sent.Id == transaction.Id)
             {
-                context.Tell($"Warning: this is the same transaction as the earlier {other.Sent.Name}. It pays once.");
+                context.Tell(
+                    $"Warning: this is the same transaction as the earlier {other.Sent.Name}, so the recipient is paid "
+                        + "only once.");
             }
             else if (transaction.SharesInputWith(other.Sent.Transaction))
             {
@@ -312,8 +314,8 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
             throw new CliException(
                 ExitCode.Failed,
                 $"this attempt sent nothing, because its key cannot be checked and stored: {OutboxContext.Cause(fault)}"
-                    + ". Without that store, a key that has paid would pay again. See "
-                    + "docs/reference/open-network.md#files.",
+                    + ". Without the record in sent.db of which idempotency keys have paid, a repeated command "
+                    + "could pay twice. See docs/reference/open-network.md#files.",
                 fault);
         }
 

@@ -50,8 +50,8 @@ internal sealed class OutboxReport(INodeApi node, BlockHash network, OutboxConte
         if (id is not null)
         {
             context.Tell(
-                $"Warning: the chain has payment {id} from this wallet, but this data directory has no record of it. A "
-                    + "key that was used in a newer or another copy of the directory pays again here. Check 'wallet "
+                $"Warning: the chain has payment {id} from this wallet, but this data folder has no record of it. A "
+                    + "key that was used in a newer or another copy of the folder pays again here. Check 'wallet "
                     + "history' before you repeat any other payment.");
         }
     }

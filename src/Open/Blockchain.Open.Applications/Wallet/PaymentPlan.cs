@@ -13,9 +13,10 @@ internal sealed class PaymentPlan(SendOrder order, IReadOnlyList<Coin> coins)
 {
     public static CliException NoOtherOutputs(SentTransaction earlier) => new(
         ExitCode.Failed,
-        $"this attempt sent nothing: it would need the coins of {earlier.Name}, which this node does not have, and "
-            + "only one of the two could be paid. 'wallet resend' with that ID resubmits it. Only if a second "
-            + "payment is due, repeat this command once the first is confirmed.");
+        $"this attempt sent nothing. This node does not have the earlier {earlier.Name}. The new payment would spend "
+            + "the same coins, so only one of the two could be confirmed. To resubmit the earlier payment, run 'wallet "
+            + "resend' with its ID. If a second payment is really due, repeat this command after the first is "
+            + "confirmed.");
 
     /// <returns>Null if the wallet cannot pay the amount.</returns>
     /// <exception cref="CliException">A keyed payment would need the outputs of one with the same terms.</exception>
