@@ -113,10 +113,10 @@ is_browser_built() {
     [ -f "$browser/index.html" ] && [ "$browser_sources" = "$(cat "$browser.built" 2>/dev/null)" ]
 }
 
-# Builds the native program, unless the sources and scripts are the same as when this function last did.
+# Builds the native program, unless the sources, scripts and manual are the same as when this function last did.
 need_native() {
     stamp="$root/artifacts/native.built"
-    sources=$(checksums src scripts)
+    sources=$(checksums src scripts docs README.md CHANGELOG.md UPGRADING.md)
     if [ -x "$native" ] && [ "$sources" = "$(cat "$stamp" 2>/dev/null)" ]; then
         return
     fi

@@ -24,7 +24,9 @@ public sealed class InstallTests
         string demo = await RunAsync(folder, Path.Combine(folder.Path, "tools", "blockchain"), "demo", "--port", "0");
 
         demo.Should().Contain("verified: ").And.Contain("balances sum to 30.00");
-        await BundledSite.CheckAsync(Path.Combine(folder.Path, "tools", "blockchain"));
+        await Installation.CheckPagesAsync(Path.Combine(folder.Path, "tools", "blockchain"));
+        Installation.CheckManual(Path.GetDirectoryName(
+            Directory.GetFiles(folder.Sub("tools"), "blockchain.dll", SearchOption.AllDirectories).Single())!);
     }
 
     // scripts/pack builds it again unless the checksums of its sources match.

@@ -24,6 +24,7 @@ public sealed class ArchiveTests
             mkdir 'a folder' bin
             tar -xzf '{archive}' -C 'a folder'
             tar -czf site.tar.gz -C 'a folder/{name}' browser
+            tar -czf manual.tar.gz -C 'a folder/{name}' docs README.md CHANGELOG.md UPGRADING.md
             ln -s "$PWD/a folder/{name}/blockchain" bin
             env -i PATH="$PWD/bin" HOME="$PWD" TMPDIR="$PWD" blockchain demo --port 0 </dev/null
             """);
@@ -33,8 +34,11 @@ public sealed class ArchiveTests
         demo.Output.Should().Contain("verified: ").And.Contain("balances sum to 30.00");
         long site = new FileInfo(data.Sub("site.tar.gz")).Length;
         site.Should().BeLessThan(15_000_000);
-        (new FileInfo(archive).Length - site).Should().BeLessThan(31_000_000);
+        long manual = new FileInfo(data.Sub("manual.tar.gz")).Length;
+        manual.Should().BeLessThan(1_500_000);
+        (new FileInfo(archive).Length - site - manual).Should().BeLessThan(31_000_000);
         string folder = Path.Combine(data.Path, "a folder", name);
+        Installation.CheckManual(folder);
         Directory.GetFiles(folder, "*.txt", SearchOption.AllDirectories)
             .Select(file => Path.GetRelativePath(folder, file)).Should().Contain(
             [
@@ -46,7 +50,8 @@ public sealed class ArchiveTests
     }
 
     [NativeFact]
-    public Task The_program_serves_the_browser_client_beside_it() => BundledSite.CheckAsync(TestedProgram.Native!);
+    public Task The_program_serves_the_browser_client_and_the_treasurers_page() =>
+        Installation.CheckPagesAsync(TestedProgram.Native!);
 
     [NativeFact]
     public async Task The_launcher_serves_the_account_page_through_a_link()

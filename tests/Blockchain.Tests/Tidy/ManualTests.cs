@@ -5,12 +5,19 @@ namespace Blockchain.Tests.Tidy;
 /// <summary>The links and indexes of the Markdown pages.</summary>
 public sealed partial class ManualTests
 {
-    private static IEnumerable<string> Pages => ((string[])["docs", "src", "tests"])
-        .SelectMany(folder => Repository.Files(folder, "*.md")).Concat(["README.md", "CHANGELOG.md"]);
+    private static IEnumerable<string> Pages => ((string[])["docs", "scripts", "src", "tests"])
+        .SelectMany(folder => Repository.Files(folder, "*.md"))
+        .Concat(["README.md", "CHANGELOG.md", "CONTRIBUTING.md", "UPGRADING.md"]);
 
     [Fact]
     public void Every_link_leads_to_a_file_and_a_heading_that_exist() =>
         Pages.SelectMany(page => LinksOf(page).Where(IsBroken).Select(link => $"{page}: {link}")).Should().BeEmpty();
+
+    [Fact]
+    public void Every_page_that_a_message_names_exists() => Repository.Files("src", "*.cs")
+        .SelectMany(source => NamedPage().Matches(File.ReadAllText(Repository.PathOf(source))))
+        .Select(name => (Repository.PathOf(name.Groups["file"].Value), name.Groups["anchor"].Value))
+        .Should().NotBeEmpty().And.NotContain(link => IsBroken(link));
 
     [Theory]
     [InlineData("docs")]
@@ -42,6 +49,9 @@ public sealed partial class ManualTests
     // A URL has a colon.
     [GeneratedRegex(@"\]\((?<file>[^)#:\s]*)(?:#(?<anchor>[^)\s]*))?\)")]
     private static partial Regex Link();
+
+    [GeneratedRegex(@"(?<file>docs/[\w/-]+\.md)(?:#(?<anchor>[\w-]+))?")]
+    private static partial Regex NamedPage();
 
     [GeneratedRegex("^#+ (.*)", RegexOptions.Multiline)]
     private static partial Regex Heading();
