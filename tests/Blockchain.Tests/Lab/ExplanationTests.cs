@@ -109,6 +109,27 @@ public sealed class ExplanationTests
     }
 
     [ProgramFact("python3")]
+    public void The_probe_for_a_send_queue_stops_at_a_program_fault()
+    {
+        using TemporaryFolder folder = new();
+        File.WriteAllText(folder.File("node.py"), """
+            import sys
+            for line in sys.stdin:
+                if "want" in line:
+                    with open(sys.argv[1], "a") as faults:
+                        print(line.strip(), file=faults)
+                    sys.exit(1)
+                print("{}", flush=True)
+            """);
+        using Nodes nodes = new(() =>
+            ExamTests.Start($"python3 \"{folder.File("node.py")}\" \"{folder.File("faults")}\""));
+
+        SendQueueProbe.Finds(new Search(nodes, Corpus.LevelOf("exclusion"), CancellationToken.None)).Should().BeFalse();
+
+        File.ReadAllLines(folder.File("faults")).Should().ContainSingle("a node that hangs costs a timeout each time");
+    }
+
+    [ProgramFact("python3")]
     public void An_entry_in_response_to_init_earns_a_remark()
     {
         Verdict verdict = Corpus.Grade("agrawala plain enters-on-init", Corpus.LevelOf("exclusion"), FewSeeds);
