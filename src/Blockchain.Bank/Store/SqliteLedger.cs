@@ -156,8 +156,10 @@ public sealed class SqliteLedger : ILedgerReader
 
     /// <summary>What a damaged log may have cost, and how the bank can go on.</summary>
     internal static string Explain(DamagedLog log) =>
-        $"{log.Description}. They may hold confirmed payments, deposits and suspensions. Leave the log in place. To "
-            + $"continue from its last intact commit, {StorageAdvice.StartRestored}. {StorageAdvice.RecoveryLimit}";
+        $"{log.Description}. They may contain confirmed payments and deposits, suspensions, revocations and closed "
+            + "admission. Leave the log in place. If you have a backup, run 'blockchain verify' on it and this folder "
+            + "together, and restore the backup if it has more blocks. Otherwise, to continue from the last intact "
+            + $"commit, {StorageAdvice.StartRestored}. {StorageAdvice.RecoveryLimit}";
 
     /// <summary>Makes the tables, if there are none.</summary>
     internal void MakeTables()
