@@ -2,7 +2,7 @@ using Blockchain.Core.Messages;
 
 namespace Blockchain.Simulator.Worlds;
 
-/// <summary>The bound of docs/protocol.md, "Bounded waiting": while a client waits for a round, to install a view or
+/// <summary>The bound of PROTOCOL.md, "Bounded waiting": while a client waits for a round, to install a view or
 /// for its turn, joins and new accounts cut at most two views short. A member must join before it can leave again, so
 /// this bounds the leaves too.</summary>
 internal sealed class WaitingCheck(World world, IReadOnlyList<Payer> payers)
