@@ -21,7 +21,7 @@ internal sealed class ReconcileVerb
 
     private readonly Argument<string> _amount = new("AMOUNT")
     {
-        Description = "The money that the group really has, at its bank and in cash. It may be 0 or negative.",
+        Description = "The money that the group has in its real-world account and in cash. It may be 0 or negative.",
     };
 
     private readonly Setting<string> _bankKey = BankKeySetting.Create();

@@ -18,7 +18,7 @@ internal sealed partial record ListText(string Text, bool IsAssumed)
         ListText list = DecodeText(bytes);
         if (BankFormats.NameOf(list.Text) is { } format)
         {
-            throw new InvalidDataException($"it is in the {format} format. Download it from your bank as CSV.");
+            throw new InvalidDataException($"it is in the {format} format. Download it from online banking as CSV.");
         }
 
         return list;
@@ -31,7 +31,7 @@ internal sealed partial record ListText(string Text, bool IsAssumed)
             [(byte)'P', (byte)'K', 3, 4, ..] or [0xD0, 0xCF, 0x11, 0xE0, ..] =>
                 throw new InvalidDataException("it is a workbook, not a CSV file. Save it as 'CSV UTF-8'."),
             [(byte)'%', (byte)'P', (byte)'D', (byte)'F', (byte)'-', ..] =>
-                throw new InvalidDataException("it is in the PDF format. Download it from your bank as CSV."),
+                throw new InvalidDataException("it is in the PDF format. Download it from online banking as CSV."),
             [0xFF, 0xFE, 0, 0, ..] => new UTF32Encoding(false, false, throwOnInvalidCharacters: true),
             [0, 0, 0xFE, 0xFF, ..] => new UTF32Encoding(true, false, throwOnInvalidCharacters: true),
             [0xFF, 0xFE, ..] or [not 0, 0, ..] => new UnicodeEncoding(false, false, throwOnInvalidBytes: true),

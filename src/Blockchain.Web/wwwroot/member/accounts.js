@@ -42,7 +42,7 @@ function rows(accounts, search) {
 const summary = ({ gap, total }) => gap ? gapNote("These balances may be out of date, so there is no total.", gap)
     : h("dl", { class: "card figures" }, h("div", {},
         h("dt", {}, "Total of all balances"), h("dd", { class: "figure" }, amount(total ?? "")),
-        h("dd", { class: "soft" }, "The group should have this much at its bank and in cash.")));
+        h("dd", { class: "soft" }, "The group should have this much in its real-world account and in cash.")));
 
 /** @returns {Screen} */
 function balancesScreen() {

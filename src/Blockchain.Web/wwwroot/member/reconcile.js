@@ -77,7 +77,8 @@ export function reconcileScreen() {
     real.addEventListener("input", () => show(outcome));
     return {
         element: page("Reconcile", hint("The balances of all accounts should add up to the group's real money."),
-            form([field("Real money", real, "What the group has now, at its bank and in cash.")], "Compare", submit,
+            form([field("Real money", real, "What the group has now, in its real-world account and in cash.")],
+                "Compare", submit,
                 link("#/accounts", "All accounts")),
             outcome),
     };

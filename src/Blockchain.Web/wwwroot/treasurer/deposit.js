@@ -107,7 +107,8 @@ export async function depositScreen(books, id) {
     /** @type {HTMLElement} */
     const entry = page("One deposit", form([
         member.element, field("Amount", sum, "For example, 7.50"),
-        field("Day received", date, "For a transfer, the date that your bank shows. A download then recognizes it."),
+        field("Day received", date,
+            "For a transfer, the date that your online banking shows. A download then recognizes it."),
         field("Memo (optional)", memo, "Every member can read it. Up to 70 characters."),
     ], "Review", review));
     screen.append(entry);

@@ -23,7 +23,7 @@ const NOT_A_DEPOSIT = "(none)";
 
 /** In the order in which rows without findings are shown. @type {Record<string, string>} */
 const STATUSES = {
-    INVALID: "with an error", DECLINED: "left out", READY: "ready", SUCCESS: "deposited", HELD: "held",
+    INVALID: "with an error", DECLINED: "left out", READY: "ready", SUCCESS: "deposited", HELD: "skipped",
     TOTAL: "read as a total", DEPOSITED_BEFORE: "deposited before",
 };
 
@@ -71,7 +71,7 @@ export function newPayers(books, rows, run) {
 
     return form([
         hint("Each payer is remembered. For interest or a donation, choose the group's own account. Leave out a row "
-            + "that only moves the group's cash to its bank."),
+            + "that only moves the group's cash into its real-world account."),
         asked.map(({ row, size, select }) => field(row.payer || `No payer (line ${row.line})`, select,
             `${row.cells}${size > 1 ? ` (and ${count(size - 1, "more row")})` : ""}`)),
         groups.size > asked.length && hint(`${count(groups.size - asked.length, "more payer")} will follow.`),
@@ -105,7 +105,7 @@ function changer(books, { line, id, payer }, rows, decisions, run) {
 /** @param {Row} row @param {Decisions} decisions @param {Run} run */
 function acceptButton({ line }, { accepted }, run) {
     const isAccepted = accepted.has(line);
-    return action(isAccepted ? "Hold it after all" : "It is a further payment: include it", () => {
+    return action(isAccepted ? "Skip it after all" : "It is a further payment: include it", () => {
         accepted[isAccepted ? "delete" : "add"](line);
         return run({ line });
     });
@@ -140,6 +140,6 @@ export function rowList(books, rows, found, decisions, run, line) {
     const at = sorted.findIndex(row => row.line === line);
     return rows.length > 0 && section("Money in",
         rows.some(row => row.status === "HELD")
-            && hint("A held row is not deposited. That is right if an earlier download or deposit already has it."),
+            && hint("A skipped row is not deposited. That is right if an earlier download or deposit already has it."),
         paged(sorted, render, at < MAX_REOPENED ? at + 1 : 0));
 }

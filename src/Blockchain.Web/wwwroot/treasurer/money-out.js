@@ -19,8 +19,8 @@ function parse(typed) {
 /** @param {bigint} excess */
 const verdict = excess => excess === 0n ? note("good", "The books agree with the real money.")
     : note("bad", `The books have ${excess > 0n ? `${shown(excess)} too much` : `${shown(-excess)} too little`}. Look `
-        + "for a row that is wrongly held, repeated or left out, cash that is not entered, money out that is marked "
-        + "wrongly, or an earlier payout that is not withdrawn.");
+        + "for a row that is wrongly skipped, repeated or left out, cash that is not entered, money out that is "
+        + "marked wrongly, or an earlier payout that is not withdrawn.");
 
 /**
  * @param {import("./types.js").Books} books @param {import("./types.js").DownloadReview} review
@@ -71,13 +71,13 @@ export function moneyOut({ site }, { leftOut }, balances, decisions) {
     return {
         payouts: leftOut.length > 0 && section("Money out, and other rows that are not deposits",
             h("p", {}, "Nothing here is booked on this page. Enter each payout with ",
-                accountPage(site, "withdraw", "Withdraw"), " on the group's account page. If the bank has returned a "
-                + "payment that is deposited, its member gives that deposit back instead."),
+                accountPage(site, "withdraw", "Withdraw"), " on the group's account page. If a payment that is "
+                + "deposited has been returned to its payer, the member gives that deposit back instead."),
             hint("Check the box of a row that needs neither: a payout that its member has withdrawn, cash taken from "
-                + "the bank, or a payment that is still pending."),
+                + "the real-world account, or a payment that is still pending."),
             paged(leftOut, render)),
         comparison: section("Compare with the real money", field("Real money (optional)", real,
-            "The bank balance at the end of this download, plus the group's cash."), comparison),
+            "The balance in your online banking at the end of this download, plus the group's cash."), comparison),
 
         /** For the bank to enforce; null if the treasurer gave no real money. */
         expectedTotal() {
