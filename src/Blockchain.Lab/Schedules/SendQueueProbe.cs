@@ -14,8 +14,8 @@ internal static class SendQueueProbe
     /// <param name="search">A search on FIFO links that does not check clocks.</param>
     public static bool Finds(Search search) => Enumerable.Range(1, Seeds)
         .Select(seed => search.Run((ulong)seed, Math.Min(Search.MaxClients, search.MinClients + (seed % GroupSizes))))
-        .TakeWhile(trial => !IsCostlyFailure(trial))
-        .Any(HasQueuedRequest);
+        .FirstOrDefault(trial => HasQueuedRequest(trial) || IsCostlyFailure(trial)) is { } last
+        && HasQueuedRequest(last);
 
     // Such a node fails anyway, and a hundred of these runs would use up the time limit before it is told why.
     private static bool IsCostlyFailure(Trial trial) => trial.IsEndless || trial.Breaches.ContainsKey(Rule.Program);
