@@ -61,6 +61,32 @@ public sealed class DamagedLogAdviceTests : IDisposable
     }
 
     [Fact]
+    public async Task A_backup_that_has_the_lost_commits_is_found_and_restored()
+    {
+        string log = _data.Sub("bank", "ledger.db-wal");
+        long place;
+        await using (ProcessRunner bank = await StartAsync(Bank))
+        {
+            await RunAsync(Client("alice", "balance"));
+            place = LengthOf(log) + 100;
+            await RunAsync("admin deposit alice 200 --key first");
+            await RunAsync("admin deposit alice 400 --key second");
+            await RunAsync("backup monday");
+            bank.Kill();
+            await bank.WaitForExitAsync();
+        }
+
+        Flip(log, place);
+
+        (await RunAsync(Bank, exit: 4)).Should().Match("*verify'*restore the backup if it has more blocks*--restored*");
+        (await RunAsync("verify bank monday", exit: 4)).Should().Match("*monday: good*the beginning of it at bank (*");
+        Directory.Move(_data.Sub("bank"), _data.Sub("damaged"));
+        await RunAsync("restore monday");
+        await using ProcessRunner restored = await StartAsync(Bank);
+        (await RunAsync(Client("alice", "balance"))).Should().Contain("610.00");
+    }
+
+    [Fact]
     public async Task A_node_warns_and_downloads_what_its_peer_has()
     {
         string log = _data.Sub("nodes", "victim", "node.db-wal");
