@@ -12,11 +12,11 @@ internal static class AdminCommands
     /// <summary>The commands, in the order in which help lists them.</summary>
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
-        new("status", [], "--json", "Shows the members, their versions, who holds the lock and who is awaited.",
+        new("status", [], "--json", "Shows the clients, their versions, who holds the lock and who is awaited.",
             static line => line.Words is [] ? StatusAsync : null) { Effect = AdminEffect.ReadOnly },
-        new("evict", [Account], "bob", "Removes a member from the view; it may rejoin at once.",
+        new("evict", [Account], "bob", "Removes a participant from the view; it may rejoin at once.",
             static line => line.Words is [var name] ? Evict(name) : null),
-        new("suspend", [Account], "bob", "Keeps a member out, and stops collections from it, until 'resume'.",
+        new("suspend", [Account], "bob", "Keeps an account out, and stops collections from it, until 'resume'.",
             static line => line.Words is [var name] ? Suspend(name, suspended: true) : null),
         new("resume", [Account], "bob", "Lets a suspended account join again.",
             static line => line.Words is [var name] ? Suspend(name, suspended: false) : null),

@@ -19,7 +19,7 @@ internal sealed class OverlapDoubts(bool isStrict, bool isFromPage)
     public static ListDoubt DescribeReversed(DatedRow row)
     {
         string text = $"{row.Name} has given back a deposit of {row.Amount} with this date. If it was this payment, "
-            + "leave the row held, or choose Change if it is another member's.";
+            + "leave the row skipped, or choose Change if it is another member's.";
         return new ListDoubt(row.Line, text) { Rows = [row.Line] };
     }
 
@@ -46,7 +46,7 @@ internal sealed class OverlapDoubts(bool isStrict, bool isFromPage)
 
     private string ExplainMove(Transfer deposit, string owner, int[] lines) => isFromPage
         ? $"{owner} has received {deposit.Amount} with this date from a download, and no row here accounts for that. "
-            + $"If this is another payment, include it. If it is the same and {owner} is right, leave it held. If "
+            + $"If this is another payment, include it. If it is the same and {owner} is right, leave it skipped. If "
             + $"{owner} is wrong, have them or their guardians give it back, and then check this file again."
         : $"this row may be the {deposit.Amount} that {owner} has received as '{deposit.PaymentKey}', which is no "
             + "longer in the list. If that account was wrong, have its deposit reversed before you book this row"

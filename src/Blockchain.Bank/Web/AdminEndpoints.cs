@@ -38,7 +38,7 @@ internal static class AdminEndpoints
         routes.MapGet(AdminRoutes.Status, admin.GetStatusAsync).WithName("getStatus")
             .WithSummary("Members, their versions, the lock holder and the awaited accounts.");
         routes.MapPost(AdminRoutes.Evict, admin.EvictAsync).WithName("evictMember")
-            .WithSummary("Removes a member from the view.");
+            .WithSummary("Removes a participant from the view.");
         routes.MapPost(AdminRoutes.Suspension, admin.SetSuspendedAsync).WithName("setSuspension")
             .WithSummary("Suspends or resumes an account.");
         routes.MapPost(AdminRoutes.Revoke, admin.RevokeAsync).WithName("revokeAccess")

@@ -9,7 +9,7 @@ namespace Blockchain.Tests.Guidance;
 public sealed class PaymentOperatorAdviceTests
 {
     [Theory]
-    [InlineData("--key inv-1 --date 2024-05-01", "A different one needs a new key", "--key b --date 2024-05-01")]
+    [InlineData("--key inv-1 --date 2024-05-01", "different deposit, give it a new key", "--key b --date 2024-05-01")]
     [InlineData("--key inv-1 --memo cash", "Use a new key only for a second", "--key b --memo cash")]
     [InlineData("--key INV-1", "Use that key, or add --allow-similar", "--key INV-1 --allow-similar")]
     [InlineData("--key in\u200dv-1", "Use that key, or a clearly different one", "--key b")]

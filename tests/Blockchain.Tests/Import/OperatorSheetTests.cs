@@ -83,7 +83,7 @@ public sealed class OperatorSheetTests
         await site.Awaiting(s => s.ImportAsync("name,balance\nann,110\nbob,10\n")).Should().ThrowAsync<ApiException>()
             .WithMessage("*admin deposit ann 10.00*--manage*withdraw 90.00*");
         await site.Awaiting(s => s.AdminAsync("deposit", "bob", "-90")).Should().ThrowAsync<CliException>()
-            .WithMessage("*'withdraw AMOUNT' an opening balance*");
+            .WithMessage("*'withdraw AMOUNT' to correct an opening balance*");
     }
 
     [Theory]
