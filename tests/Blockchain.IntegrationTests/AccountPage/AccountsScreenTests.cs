@@ -77,6 +77,7 @@ public sealed class AccountsScreenTests(Chromium browser)
     }
 
     [BrowserFact]
+    [Trait("Stage", "tabs")]
     public async Task A_search_finds_the_words_on_the_screen_and_Back_returns_to_the_opened_entry()
     {
         await using Club club = await Club.StartAsync();
@@ -107,6 +108,7 @@ public sealed class AccountsScreenTests(Chromium browser)
     }
 
     [BrowserFact]
+    [Trait("Stage", "tabs")]
     public async Task The_collector_is_told_of_an_allowance_that_runs_out_and_the_payer_renews_it()
     {
         await using Club club = await Club.StartAsync();

@@ -6,6 +6,7 @@ namespace Blockchain.IntegrationTests.Tabs;
 public sealed class TabBooksTests(Chromium browser)
 {
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task A_tab_downloads_the_report_of_the_command_and_reconciles()
     {
         await using WebBank bank = await WebBank.CreateAsync();

@@ -13,6 +13,7 @@ public sealed class WebTitleTests(Chromium browser)
     private const string Title = "<b>Gärtner</b> & \"Friends\" of the Riverside Garden Club $&";
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task The_title_names_a_tab_an_export_and_the_programs_page()
     {
         await using WebBank bank = await WebBank.CreateAsync("--web-title", Title);
