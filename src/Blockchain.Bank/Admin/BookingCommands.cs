@@ -159,10 +159,10 @@ internal static class BookingCommands
         Arguments arguments, CommandWord name, CommandWord text, string? date, AdminConsole console)
     {
         ThrowIfInvalid(MemberCells.ValueOf(text.Text) < 0
-            ? $"the amount must be positive, not {FieldText.Excerpt(text.Text)}. Only the account's own key "
-                + "can lower its balance. At its client, run 'refund BLOCK' to correct a deposit, or 'withdraw "
-                + "AMOUNT' to correct an opening balance. If the account is unclaimed, start that client with "
-                + "'client --manage INVITATION'."
+            ? $"the amount must be positive, not {FieldText.Excerpt(text.Text)}. Only the account or its "
+                + "guardians can take a deposit back. At the account's client, run 'refund BLOCK' to correct a "
+                + "deposit, or 'withdraw AMOUNT' to correct an opening balance. If the account is unclaimed, start "
+                + "that client with 'client --manage INVITATION'."
             : null);
         string? key = arguments["--key"];
         ParseFault? badMemo = arguments.ReadMemo(2, out string memo);
