@@ -194,11 +194,14 @@ internal sealed class BankCalls : IDisposable
         return ledger;
     }
 
-    private static bool Contradicts(BlockDto first, Hash ledger)
+    /// <summary>Whether a ledger's first block is known not to have the hash that identifies the ledger.</summary>
+    internal static bool Contradicts(BlockDto first, Hash ledger)
     {
+        // A 0.1.0 bank sends format 1 without saying so, and later banks leave out format 2.
+        BlockDto[] readings = first.Format is null ? [first, first with { Format = 1 }] : [first];
         try
         {
-            return Hash.Link(Hash.Empty, BlockJson.ToBlock(first).Canonical.Span) != ledger;
+            return readings.All(each => Hash.Link(Hash.Empty, BlockJson.ToBlock(each).Canonical.Span) != ledger);
         }
         catch (FormatFaultException)
         {
