@@ -85,9 +85,11 @@ internal sealed class DeceptionCheck(World world)
             }
             else if (transfer is { Accepted: true, Client.Process: { } client })
             {
+                bool isHeldAndCanceled = transfer.Held && transfer.Client.Disk.Erased.Contains(id);
                 Require(
                     _reported.Contains(id) || client.Ledger.TryFind(id, out _, out _)
-                        || client.Pending.Any(pending => pending.Id == id) || transfer.Client.Disk.HasForgotten(id),
+                        || client.Pending.Concat(client.Held).Any(kept => kept.Id == id)
+                        || isHeldAndCanceled || transfer.Client.Disk.HasForgotten(id),
                     transfer.Client, $"dropped {id}");
             }
         }
@@ -122,6 +124,12 @@ internal sealed class DeceptionCheck(World world)
             case ClientEvent.Settled settled:
                 Require(IsGenuine(settled.Index, settled.Block), host, "reported a forged outcome");
                 _reported.Add(settled.Block.Transfer.Id);
+                break;
+            case ClientEvent.Held { Transfer.Id: var id }:
+                Require(
+                    (Faces.Count() > 1 || world.Checks.Recovery.HasForked)
+                        && !host.Process!.Ledger.Holds(host.Disk.Anchors[id]),
+                    host, $"holds {id}, which belongs to its history");
                 break;
             case ClientEvent.Installed { View: var view }:
                 Require(

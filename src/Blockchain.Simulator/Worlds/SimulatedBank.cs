@@ -14,13 +14,12 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     private const int TickMs = 50;
     private const int StoreLeaseMs = 1_500;
     private readonly Dictionary<int, Connection> _links = [];
-    private readonly Dictionary<long, Action<ClientInput>> _calls = [];
+    private readonly JoinCalls _calls = new();
     private readonly List<(BankInput Input, PublicKey? LinkKey)> _held = [];
     private readonly List<Block> _unflushed = [];
     private readonly PublicKey _key = SimulatedSignatures.KeyOf("the bank");
     private readonly HashSet<int> _deceived = [];
     private SimulatedBank? _face;
-    private long _callNumber;
     private bool _flushing;
     private int _flushingBlocks;
     private bool _tickHeld;
@@ -248,8 +247,8 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
             return false;
         }
 
-        _calls.Add(++_callNumber, reply);
-        Hear(0, new BankInput.Join(_callNumber, request));
+        long call = _calls.Add(reply);
+        Hear(0, new BankInput.Join(call, request));
         return true;
     }
 
@@ -449,10 +448,10 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
                 Send(send.Client, send.Message);
                 break;
             case BankOutput.AnswerJoin answer:
-                Reply(answer.Call, new ClientInput.Joined(answer.Answer));
+                _calls.Reply(answer.Call, new ClientInput.Joined(answer.Answer), IsShutOut);
                 break;
             case BankOutput.RefuseJoin refuse:
-                Reply(refuse.Call, new ClientInput.JoinFailed(refuse.Reason));
+                _calls.Reply(refuse.Call, new ClientInput.JoinFailed(refuse.Reason), IsShutOut);
                 break;
             case BankOutput.SignCheckpoint sign:
                 Sign(sign);
@@ -576,14 +575,6 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
                     host.Links.FromBank(arrive()!);
                 }
             }, message);
-        }
-    }
-
-    private void Reply(long call, ClientInput answer)
-    {
-        if (_calls.Remove(call, out Action<ClientInput>? reply))
-        {
-            reply(answer);
         }
     }
 

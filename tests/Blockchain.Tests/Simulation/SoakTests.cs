@@ -71,6 +71,28 @@ public sealed class SoakTests
     public static TheoryData<string> EachFault() => new(Faults.Each.Select(fault => fault.Word()));
 
     [Fact]
+    public void A_replaced_bank_does_not_stop_a_client_by_refusing_its_join()
+    {
+        World world = new(8_103_958, new WorldOptions(3, Fault.All, ProtocolRules.All), null);
+
+        world.Invoking(each => each.Run()).Should().NotThrow();
+
+        world.Coverage[Happening.Takeover].Should().BePositive();
+        world.Coverage[Happening.LongKeyHistory].Should().BePositive();
+    }
+
+    [Fact]
+    public void A_transfer_that_is_held_under_a_dishonest_bank_is_not_lost()
+    {
+        World world = new(8_119_001, new WorldOptions(3, Fault.All, ProtocolRules.All), null);
+
+        world.Invoking(each => each.Run()).Should().NotThrow();
+
+        world.Checks.IsBankDishonest.Should().BeTrue();
+        world.Coverage[Happening.HeldTransfer].Should().BePositive();
+    }
+
+    [Fact]
     public void The_same_seed_writes_the_same_trace()
     {
         SoakOptions options = new() { First = 11, Last = 14 };
