@@ -82,6 +82,24 @@ public sealed class PagedDownloadTests : IDisposable
         Settled.Should().Be(Page);
     }
 
+    [Theory]
+    [InlineData(Length)]
+    [InlineData(Page)]
+    public void The_known_length_of_the_ledger_holds_until_a_new_link_reports_its_own(int reported)
+    {
+        Start();
+
+        for (int links = 0; links < 2; links++)
+        {
+            Step(new ClientInput.BankDisconnected());
+            Step(new ClientInput.BankConnected());
+            (_client.KnownCount, _client.IsBehind, _client.IsDownloading).Should().Be((Length, true, true));
+        }
+
+        Step(new ClientInput.FromBank(new FromBank.Durable(reported - 1, _hashes[reported - 1])));
+        _client.KnownCount.Should().Be(reported, "the bank may have been restored");
+    }
+
     [Fact]
     public void A_checkpoint_that_another_key_has_signed_settles_nothing()
     {

@@ -25,6 +25,7 @@ internal sealed class Replica(
     private long _checkpointStored = context.State.Checkpoint?.Index ?? -1;
     private long _nextCheckpointMs;
     private long? _firstHead;
+    private long _knownBeforeLink;
     private BlockRef? _coveringHead;
     private int _links;
     private long _peerFetches;
@@ -46,6 +47,11 @@ internal sealed class Replica(
 
     /// <summary>Whether it has every block that was durable when the current link to the bank came up.</summary>
     public bool HasCaughtUp => Chain.SettledCount > _firstHead;
+
+    /// <summary>How many blocks the bank has at least. What was known before a new link counts until that link reports
+    /// its head, so that a partial copy never looks complete. It is for reports: no protocol rule may depend on it.
+    /// </summary>
+    public long KnownCount => Math.Max(CatchUp.Durable.Index + 1, _firstHead is null ? _knownBeforeLink : 0);
 
     /// <summary>Whether it knows of a durable block that it has not settled.</summary>
     public bool IsBehind => CatchUp.Durable.Index >= Chain.SettledCount;
@@ -84,6 +90,7 @@ internal sealed class Replica(
     /// <summary>Forgets what an earlier link reported: the bank may have been restored from a backup since.</summary>
     public void OnBankConnected()
     {
+        _knownBeforeLink = KnownCount;
         CatchUp.Forget();
         Pages.OnBankConnected();
         (_firstHead, _coveringHead) = (null, null);
