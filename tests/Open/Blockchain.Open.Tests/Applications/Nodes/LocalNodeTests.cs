@@ -63,7 +63,7 @@ public sealed class LocalNodeTests : IDisposable
     {
         NetworkParameters usual = NetworkParameters.Open(_network.Name);
         NetworkParameters slow = usual with { SpacingSeconds = 77, Retargets = false, CoinbaseMaturity = 3 };
-        using StringWriter errors = new();
+        using SharedWriter errors = new();
         await using (LocalNode first = await StartAsync("first", slow, Told))
         await using (LocalNode second = await StartAsync("second", usual, Untold, peer: first.Host.Address))
         await using (LocalNode stubborn = await StartAsync("third", usual, Told, errors, first.Host.Address))
@@ -140,15 +140,8 @@ public sealed class LocalNodeTests : IDisposable
         await using LocalNode node = await LocalNode.StartAsync(
             options, Told, static _ => { }, static _ => { }, default, holdsEvents: true);
         await HostedNode.UntilAsync(() => Task.FromResult(node.Host.Service.Size.Height == 2), "it reorganizes");
-        using StringWriter output = new();
-        TextWriter console = TextWriter.Synchronized(output);
-        string Shown()
-        {
-            lock (console)
-            {
-                return output.ToString();
-            }
-        }
+        using SharedWriter console = new();
+        string Shown() => console.ToString();
 
         using CancellationTokenSource stop = new();
         Task talking = NodeVerb.TalkAsync(node, 1, options, console, stop.Token);

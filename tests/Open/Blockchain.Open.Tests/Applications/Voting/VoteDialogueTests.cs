@@ -14,16 +14,11 @@ public sealed class VoteDialogueTests : IDisposable
 {
     private readonly TemporaryFolder _data = new();
     private readonly FakeNode _node = new();
-    private readonly StringWriter _output = new();
-    private readonly TextWriter _shared;
-    private readonly StringWriter _errors = new();
+    private readonly SharedWriter _output = new();
+    private readonly SharedWriter _errors = new();
     private readonly CancellationTokenSource _end = new();
 
-    public VoteDialogueTests()
-    {
-        _shared = TextWriter.Synchronized(_output);
-        _ = MineAsync();
-    }
+    public VoteDialogueTests() => _ = MineAsync();
 
     public void Dispose()
     {
@@ -388,7 +383,7 @@ public sealed class VoteDialogueTests : IDisposable
     private Task<int> RunAsync(TextReader input, bool showsPrompts = false, bool asJson = false)
     {
         VoteSession session = Session(_node, TimeSpan.FromSeconds(30), TimeProvider.System);
-        LineConsole console = new(input, _shared, _errors, showsPrompts);
+        LineConsole console = new(input, _output, _errors, showsPrompts);
         return new VoteDialogue(session, console, asJson).RunAsync(_end.Token);
     }
 
@@ -400,18 +395,9 @@ public sealed class VoteDialogueTests : IDisposable
     private async Task UntilAsync(string text)
     {
         using CancellationTokenSource patience = new(TimeSpan.FromSeconds(30));
-        while (!Written().Contains(text, StringComparison.Ordinal))
+        while (!_output.ToString().Contains(text, StringComparison.Ordinal))
         {
             await Task.Delay(20, patience.Token);
-        }
-    }
-
-    // The dialogue goes on writing meanwhile, and its writer locks itself.
-    private string Written()
-    {
-        lock (_shared)
-        {
-            return _output.ToString();
         }
     }
 }

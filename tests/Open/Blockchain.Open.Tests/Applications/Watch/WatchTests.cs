@@ -2,6 +2,7 @@ using Blockchain.Open.Applications.Watch;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
 using Blockchain.Open.Node.Http;
+using Blockchain.Tests;
 
 namespace Blockchain.Open.Tests.Applications.Watch;
 
@@ -10,8 +11,8 @@ public sealed class WatchTests : IDisposable
 {
     private static readonly Uri Address = new("http://127.0.0.1:9000");
     private readonly FakeNode _node = new();
-    private readonly StringWriter _output = new();
-    private readonly StringWriter _errors = new();
+    private readonly SharedWriter _output = new();
+    private readonly SharedWriter _errors = new();
 
     public void Dispose()
     {
