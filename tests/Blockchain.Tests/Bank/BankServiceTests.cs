@@ -86,6 +86,19 @@ public sealed class BankServiceTests
     }
 
     [Fact]
+    public async Task A_bank_that_has_lost_its_database_answers_no_join()
+    {
+        using SlowStore store = new(new MemoryLedgerStore());
+        await using BankWorld world = new(store);
+        BankClient[] clients = await world.JoinAsync("alice");
+        store.IsTakenOver = true;
+
+        Func<Task> join = () => world.Service.JoinAsync(clients[0].Request(1), default).WaitAsync(BankWorld.Patience);
+
+        await join.Should().ThrowAsync<BankBusyException>().WithMessage("*waiting for its database*");
+    }
+
+    [Fact]
     public async Task A_bank_that_cannot_store_an_alarm_refuses_nobody_as_forked()
     {
         using SlowStore store = new(new MemoryLedgerStore());
