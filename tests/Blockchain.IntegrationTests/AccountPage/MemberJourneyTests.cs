@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Blockchain.WebTests.Support;
 using Microsoft.Playwright;
 
@@ -14,8 +15,8 @@ public sealed class MemberJourneyTests(Chromium browser)
     {
         await using Club club = await Club.StartAsync();
         await using Visit maria = await Visit.StartAsync(browser, await WithoutKeyAsync(club));
-        List<string> hosts = [];
-        maria.Page.Request += (_, request) => hosts.Add(new Uri(request.Url.Replace("blob:", "")).Authority);
+        ConcurrentQueue<string> hosts = [];
+        maria.Page.Request += (_, request) => hosts.Enqueue(new Uri(request.Url.Replace("blob:", "")).Authority);
 
         string backup = await ClaimAsync(club, maria);
         await PayAsync(club, maria);

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.IO.Compression;
 using Blockchain.IntegrationTests.AccountPage;
 using Blockchain.WebTests.Support;
@@ -34,8 +35,8 @@ public sealed class TabRecoveryTests(Chromium browser) : IAsyncLifetime
 
         await using Phone other = new(browser);
         await other.OpenAsync(_bank.Link.Split('#')[0]);
-        List<string> sent = [];
-        other.Page.Context.Request += (_, request) => sent.Add(request.Url + request.PostData);
+        ConcurrentQueue<string> sent = [];
+        other.Page.Context.Request += (_, request) => sent.Enqueue(request.Url + request.PostData);
         await other.RestoreFromTextAsync(text.Remove(20, 1));
         await other.SeeAsync("has a typo");
         await other.CheckAsync("tab-recovery-typo");

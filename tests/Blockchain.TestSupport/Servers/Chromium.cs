@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.Playwright;
 
 namespace Blockchain.WebTests.Support;
@@ -87,14 +88,14 @@ public sealed class Tab : IAsyncDisposable
     {
         _context = context;
         Page = page;
-        page.Console += (_, message) => Complaints.Add($"{message.Type}: {message.Text}");
-        page.PageError += (_, fault) => Complaints.Add($"error: {fault}");
+        page.Console += (_, message) => Complaints.Enqueue($"{message.Type}: {message.Text}");
+        page.PageError += (_, fault) => Complaints.Enqueue($"error: {fault}");
     }
 
     public IPage Page { get; }
 
     /// <summary>What the browser's console has shown, violations of the content security policy among it.</summary>
-    public List<string> Complaints { get; } = [];
+    public ConcurrentQueue<string> Complaints { get; } = [];
 
     public ValueTask DisposeAsync() => _context.DisposeAsync();
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Blockchain.Host.Http;
 using Blockchain.Web;
 using Blockchain.Web.Lectures;
@@ -20,8 +21,8 @@ public sealed class VotePageTests(Chromium browser)
         VoteDto? asked = await ReadVoteAsync();
 
         await using Tab second = await browser.OpenAsync(site.PageOf("/api/lessons"));
-        List<string> requests = [];
-        second.Page.Request += (_, request) => requests.Add(request.Url);
+        ConcurrentQueue<string> requests = [];
+        second.Page.Request += (_, request) => requests.Enqueue(request.Url);
         await second.Page.GotoAsync($"{site.PageOf("/")}");
         await second.Page.Locator("#story h1").WaitForAsync();
         (await ReadVoteAsync()).Should().BeEquivalentTo(asked);
@@ -33,7 +34,7 @@ public sealed class VotePageTests(Chromium browser)
         await first.Page.RunAndWaitForResponseAsync(
             () => first.Page.Locator("nav").GetByText("Live").ClickAsync(), "**/vote/withdraw");
         (await ReadVoteAsync()).Should().BeNull();
-        requests.ToArray().Should().NotContainMatch("*/vote/*");
+        requests.Should().NotContainMatch("*/vote/*");
 
         async Task<VoteDto?> ReadVoteAsync() => (await site.GetAsync<LectureDto>("/api/class"))!.Vote;
     }
