@@ -3,6 +3,7 @@ using System.Net.Http.Headers;
 using System.Text;
 using Blockchain.Host.Http;
 using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
 using Blockchain.WebTests.Support;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -66,11 +67,7 @@ public sealed class PageAccessTests(Chromium browser)
     {
         await using Visit maria = await Visit.StartAsync(browser);
         string opener = Path.Combine(Directory.CreateDirectory(maria.Home.Sub("bin")).FullName, "xdg-open");
-        await File.WriteAllTextAsync(opener, "#!/bin/sh\necho \"opened $1 $$ $(cut -d' ' -f6 /proc/$$/stat)\"\n");
-        if (!OperatingSystem.IsWindows())
-        {
-            File.SetUnixFileMode(opener, UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        }
+        Executable.Write(opener, "#!/bin/sh\necho \"opened $1 $$ $(cut -d' ' -f6 /proc/$$/stat)\"\n");
 
         Dictionary<string, string> desktop = new()
         {

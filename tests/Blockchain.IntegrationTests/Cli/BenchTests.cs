@@ -290,14 +290,10 @@ public sealed class BenchTests : IDisposable
         async Task<RunResult> RunWithDepositAsync(string deposit)
         {
             string wrapper = Path.Combine(_data.Path, $"deposit-{deposit}");
-            await File.WriteAllTextAsync(wrapper, $$"""
+            Executable.Write(wrapper, $$"""
                 #!/usr/bin/env bash
                 exec dotnet '{{Path.GetDirectoryName(Program)}}/blockchain.dll' "${@/#1000000000/{{deposit}}}"
                 """);
-            if (!OperatingSystem.IsWindows())
-            {
-                File.SetUnixFileMode(wrapper, UnixFileMode.UserRead | UnixFileMode.UserExecute);
-            }
 
             return await RunAsync("--callers", "1", "--seconds", "20ms", "--rounds", "1", "--program", wrapper);
         }

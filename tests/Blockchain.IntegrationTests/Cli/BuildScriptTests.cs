@@ -32,9 +32,7 @@ public sealed class BuildScriptTests : IDisposable
             File.Copy(Repository.PathOf("scripts", script), PathOf($"scripts/{script}"));
         }
 
-        // The copy is executable.
-        File.Copy(PathOf("scripts/blockchain"), PathOf("dotnet"));
-        Write("dotnet", Sdk);
+        Executable.Write(PathOf("dotnet"), Sdk);
         Write("Directory.Build.props");
         Write("global.json");
         Write("src/a.cs", "one");

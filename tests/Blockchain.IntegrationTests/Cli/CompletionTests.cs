@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
 
 namespace Blockchain.IntegrationTests.Cli;
 
@@ -43,12 +44,7 @@ public sealed class CompletionTests
         string shell, string option, string use, string before = "", string expected = "client/[suggest:3]/cli")
     {
         using TempFolder folder = new();
-        string program = folder.Sub("blockchain");
-        await File.WriteAllTextAsync(program, "#!/bin/sh\necho \"client/$1/$2\"\n");
-        if (!OperatingSystem.IsWindows())
-        {
-            File.SetUnixFileMode(program, UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        }
+        Executable.Write(folder.Sub("blockchain"), "#!/bin/sh\necho \"client/$1/$2\"\n");
 
         string script = (await InProcess.RunAsync(null, "completion", shell)).Output;
         ProcessStartInfo start = new(shell, [option, $"{before}{script}\n{use}"])

@@ -79,14 +79,10 @@ public sealed class DistanceBenchTests : IDisposable
     public async Task A_refused_payment_fails_the_run()
     {
         string wrapper = Path.Combine(_data.Path, "without-deposit");
-        await File.WriteAllTextAsync(wrapper, $$"""
+        Executable.Write(wrapper, $$"""
             #!/usr/bin/env bash
             exec dotnet '{{Folder}}/blockchain.dll' "${@/#1000/0}"
             """);
-        if (!OperatingSystem.IsWindows())
-        {
-            File.SetUnixFileMode(wrapper, UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        }
 
         RunResult result =
             await RunAsync("--distance", "10ms", "--class", "2", "--peers", "none", "--program", wrapper);

@@ -1,4 +1,5 @@
 using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
 
 namespace Blockchain.IntegrationTests.Cli;
 
@@ -113,11 +114,8 @@ public sealed class LabToolTests : IDisposable
 
     private void Install(string name, string script)
     {
-        Write($"bin/{name}", $"#!/bin/sh\n{script}\n");
-        if (!OperatingSystem.IsWindows())
-        {
-            File.SetUnixFileMode(_data.Sub($"bin/{name}"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        }
+        Directory.CreateDirectory(_data.Sub("bin"));
+        Executable.Write(_data.Sub($"bin/{name}"), $"#!/bin/sh\n{script}\n");
     }
 
     private void Write(string name, string text)

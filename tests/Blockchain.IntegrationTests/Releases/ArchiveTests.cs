@@ -73,7 +73,7 @@ public sealed class ArchiveTests
     {
         using TempFolder data = new();
         string copy = data.Sub("ledger");
-        File.Copy(TestedProgram.Native!, copy);
+        Executable.Copy(TestedProgram.Native!, copy);
         Dictionary<string, string> environment = new() { ["BLOCKCHAIN_COMMAND"] = "" };
 
         await using ProcessRunner typo = ProcessRunner.StartFile(copy, data, environment, "clien");
