@@ -71,7 +71,7 @@ public sealed partial class NodeProcess : INode
         start.Environment["PYTHONUNBUFFERED"] = "1";
         try
         {
-            _process = Process.Start(start)!;
+            _process = ForkLock.Start(start);
         }
         catch (Exception fault) when (fault is Win32Exception or InvalidOperationException)
         {

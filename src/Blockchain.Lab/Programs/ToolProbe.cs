@@ -35,7 +35,7 @@ internal static class ToolProbe
         };
         try
         {
-            using Process process = Process.Start(start)!;
+            using Process process = ForkLock.Start(start);
             process.StandardInput.Close();
             process.BeginOutputReadLine();
             process.BeginErrorReadLine();

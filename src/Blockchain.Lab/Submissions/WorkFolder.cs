@@ -1,3 +1,5 @@
+using Blockchain.Lab.Programs;
+
 namespace Blockchain.Lab.Submissions;
 
 /// <summary>A copy of one student's files, in which builds and programs may write.</summary>
@@ -164,11 +166,7 @@ internal sealed class WorkFolder(string root, bool keepsGit, CancellationToken c
             return false;
         }
 
-        using (FileStream target = new(path, FileMode.CreateNew))
-        {
-            entry.CopyTo(target);
-        }
-
+        ForkLock.CreateFile(path, entry.CopyTo);
         Finish(path, entry.IsExecutable, entry.File!.LastWriteTime.UtcDateTime);
         return true;
     }
@@ -179,8 +177,7 @@ internal sealed class WorkFolder(string root, bool keepsGit, CancellationToken c
         {
             // A named pipe has no length, and opening it would block.
             using Stream source = file.Length == 0 ? Stream.Null : file.OpenRead();
-            using FileStream target = new(path, FileMode.CreateNew);
-            source.CopyTo(target);
+            ForkLock.CreateFile(path, source.CopyTo);
         }
         catch (Exception fault) when (fault is FileNotFoundException or UnauthorizedAccessException)
         {

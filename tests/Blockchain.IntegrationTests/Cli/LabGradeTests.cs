@@ -100,6 +100,31 @@ public sealed class LabGradeTests : IDisposable
         Directory.GetFileSystemEntries(_data.Path).Should().Equal(_data.Sub("class"));
     }
 
+    [UnixFact]
+    public async Task Every_program_starts_while_other_submissions_are_being_copied()
+    {
+        // The padding keeps each copy open for longer.
+        Executable.Write(_data.Sub("run"), $"#!/bin/sh\nexit 7\n{new string('#', 100_000)}");
+        const int Students = 600;
+        foreach (int student in Enumerable.Range(1, Students))
+        {
+            Directory.CreateDirectory(_data.Sub($"class/s{student}"));
+            File.Copy(_data.Sub("run"), _data.Sub($"class/s{student}/run"));
+        }
+
+        ZipFile.CreateFromDirectory(_data.Sub("class"), _data.Sub("class.zip"));
+        Dictionary<string, string> manyCores = new() { ["DOTNET_PROCESSOR_COUNT"] = "8" };
+        foreach (string download in (string[])["class", "class.zip"])
+        {
+            await using ProcessRunner lab =
+                ProcessRunner.Start(_data, manyCores, "lab", "grade", download, "--node", "./run", "--level", "crash");
+
+            (await lab.WaitForExitAsync(TimeSpan.FromMinutes(3))).ExitCode.Should().Be(0);
+            File.ReadLines(_data.Sub("grades.csv")).Skip(1).Should().HaveCount(Students)
+                .And.OnlyContain(row => row.Contains("exited with code 7"));
+        }
+    }
+
     [Theory]
     [InlineData("class.zip", "not a zip file")]
     [InlineData("grades.csv", "--csv would overwrite it")]
