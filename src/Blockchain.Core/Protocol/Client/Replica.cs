@@ -49,8 +49,8 @@ internal sealed class Replica(
     public bool HasCaughtUp => Chain.SettledCount > _firstHead;
 
     /// <summary>How many blocks the bank has at least. What was known before a new link counts until that link reports
-    /// its head, so that a partial copy never looks complete. It is for reports: no protocol rule may depend on it.
-    /// </summary>
+    /// its head, so that reconnecting does not make a partial copy look complete. It is for reports: no protocol rule
+    /// may depend on it.</summary>
     public long KnownCount => Math.Max(CatchUp.Durable.Index + 1, _firstHead is null ? _knownBeforeLink : 0);
 
     /// <summary>Whether it knows of a durable block that it has not settled.</summary>
