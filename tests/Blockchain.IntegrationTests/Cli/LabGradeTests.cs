@@ -100,7 +100,7 @@ public sealed class LabGradeTests : IDisposable
         Directory.GetFileSystemEntries(_data.Path).Should().Equal(_data.Sub("class"));
     }
 
-    [UnixFact]
+    [LinuxFact]
     public async Task Every_program_starts_while_other_submissions_are_being_copied()
     {
         // The padding keeps each copy open for longer.

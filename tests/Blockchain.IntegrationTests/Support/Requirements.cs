@@ -14,6 +14,15 @@ public sealed class UnixFactAttribute : FactAttribute
     }
 }
 
+/// <summary>A test of something that only Linux does.</summary>
+internal sealed class LinuxFactAttribute : FactAttribute
+{
+    public LinuxFactAttribute()
+    {
+        Skip = OperatingSystem.IsLinux() ? null : "it tests a behavior of Linux";
+    }
+}
+
 /// <summary>A test that starts a PostgreSQL server and stops processes.</summary>
 public sealed class PostgresFactAttribute : FactAttribute
 {
