@@ -34,12 +34,23 @@ public static class Ports
         throw new InvalidOperationException("No free port was found.");
     }
 
+    /// <summary>Waits for the port of a server that this process has stopped. A process that another test is starting
+    /// keeps the listener open until its exec. After five seconds, the port is assumed to have a new owner.</summary>
+    public static async Task UntilReleasedAsync(int port)
+    {
+        for (int attempt = 0; attempt < 500 && !IsFree(port); attempt++)
+        {
+            await Task.Delay(10);
+        }
+    }
+
+    // It only binds: a listener that a new process has inherited would block the port after the probe.
     private static bool IsFree(int port)
     {
-        using TcpListener listener = new(IPAddress.Loopback, port);
+        using Socket socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         try
         {
-            listener.Start();
+            socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
             return true;
         }
         catch (SocketException)

@@ -18,7 +18,7 @@ internal sealed class SmallNetwork : IAsyncDisposable
     private Uri _address = null!;
 
     // The bank is restarted on it, and an ephemeral port could go to another test meanwhile.
-    private readonly string _listen = $"127.0.0.1:{IntegrationTests.Support.Ports.Free()}";
+    private readonly int _port = IntegrationTests.Support.Ports.Free();
 
     public BankHost Bank => _bank!;
 
@@ -39,7 +39,7 @@ internal sealed class SmallNetwork : IAsyncDisposable
     public async Task StartBankAsync(TimeProvider? time = null)
     {
         BankOptions options =
-            new BankOptions { Listen = _listen, DataDirectory = DataDirectory, Tls = Tls }.WithTestLease();
+            new BankOptions { Listen = $"127.0.0.1:{_port}", DataDirectory = DataDirectory, Tls = Tls }.WithTestLease();
         options.Store = Store is null ? null : PostgresAddress.Parse(Store);
         TakenLedger? taken = Store is null ? null : await BankStandby.TakeAsync(options, static _ => { }, default);
         _bank = BankHost.Build(options, time: time, taken: taken);
@@ -52,6 +52,7 @@ internal sealed class SmallNetwork : IAsyncDisposable
         await Bank.StopAsync();
         await Bank.DisposeAsync();
         _bank = null;
+        await IntegrationTests.Support.Ports.UntilReleasedAsync(_port);
     }
 
     public ClientOptions Options(string? name) =>

@@ -66,6 +66,10 @@ internal sealed class Site : IAsyncDisposable
         await Bank.StopAsync();
         await Bank.DisposeAsync();
         _bank = null;
+        if (Invitation is not null)
+        {
+            await IntegrationTests.Support.Ports.UntilReleasedAsync(Invitation.Port);
+        }
     }
 
     public async Task LoseBankAsync()

@@ -142,6 +142,7 @@ public sealed class TrackerTests : IAsyncLifetime
         await using Joined node = new(first, NetworkA, "http://127.0.0.1:1001");
         await node.HearAsync();
         await first.DisposeAsync();
+        await IntegrationTests.Support.Ports.UntilReleasedAsync(port);
 
         await using TrackerHost second = TrackerHost.Build(new TrackerOptions { Listen = $"127.0.0.1:{port}" });
         await second.StartAsync(CancellationToken.None);
