@@ -69,7 +69,7 @@ export function backup({ name, publicKey }, ...more) {
     return [
         h("p", {}, "Your key is what makes this account yours. With a backup, you can use it on another device, or "
             + "after the bank has moved."),
-        host.isTab && note("warn", `${storageRisk()} Back up your key now, or `,
+        host.isTab && note("warn", `${storageRisk()} Keep a backup of your key, or `,
             h("a", { href: "#/guardians" }, "choose guardians"), "."),
         backupChoices({ name, isOpen: true, onSaved }, ...more),
     ];
