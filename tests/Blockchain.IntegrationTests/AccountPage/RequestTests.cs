@@ -52,7 +52,6 @@ public sealed class RequestTests(Chromium browser)
     }
 
     [BrowserFact]
-    [Trait("Stage", "tabs")]
     public async Task A_request_that_cannot_be_made_or_paid_says_why()
     {
         await using Club club = await Club.StartAsync();
