@@ -87,6 +87,35 @@ public sealed class DamagedLogAdviceTests : IDisposable
     }
 
     [Fact]
+    public async Task A_suspension_stands_in_for_a_lost_revocation_until_the_account_is_closed_again()
+    {
+        string log = _data.Sub("bank", "ledger.db-wal");
+        long place;
+        await using (ProcessRunner bank = await StartAsync(Bank))
+        {
+            await RunAsync(Client("alice", "balance"));
+            await RunAsync(Client("bob", "withdraw 10"));
+            place = LengthOf(log) + 100;
+            await RunAsync("admin close bob --yes");
+            await RunAsync("admin revoke bob");
+            await RunAsync("admin deposit alice 1");
+            bank.Kill();
+            await bank.WaitForExitAsync();
+        }
+
+        Flip(log, place);
+        await using ProcessRunner restored = await StartAsync($"{Bank} --restored");
+
+        (await RunAsync("admin revoke bob", exit: 1)).Should().Contain("is open");
+        await RunAsync("admin suspend bob");
+        await using ProcessRunner bob = ProcessRunner.Start(_data, "client", "--name", "bob", "--bank", _url, "--stay");
+        await RunAsync(Client("alice", "balance"));
+        (await bob.WaitForExitAsync()).Errors.Should().Contain("suspended");
+        await RunAsync("admin close bob --yes");
+        (await RunAsync("admin revoke bob")).Should().Contain("is revoked");
+    }
+
+    [Fact]
     public async Task A_node_warns_and_downloads_what_its_peer_has()
     {
         string log = _data.Sub("nodes", "victim", "node.db-wal");
