@@ -27,8 +27,8 @@ internal static class BookingCommands
     [
         new("--column ROLE=HEADING", "Use this column for a role; repeatable. A position such as #3 can be a HEADING."),
         new("--where HEADING=VALUE", "Keep only the file's rows that have this value; repeatable."),
-        new("--sign positive|negative", "Keep only the rows whose amount has this sign. A negative amount is then "
-            + "deposited without its minus sign."),
+        new("--sign positive|negative", "Keep only the rows whose amount has this sign. An import keeps the minus "
+            + "sign of a negative amount, but a deposit drops it."),
         new("--ignore HEADING", "Disregard this column of the file; repeatable."),
         new("--strict-columns", "Refuse a file with an unused column that --ignore does not name."),
     ];
@@ -36,8 +36,8 @@ internal static class BookingCommands
     private static readonly AdminParameter[] AnyDeposit =
     [
         new("--date DATE", "Value date of the deposit, or of the file's rows that have none."),
-        new($"{ListSyntax.DateOrder} dmy|mdy|ymd", "The order of day, month and year in the file's dates. With this "
-            + "option, a year may have two digits."),
+        new($"{ListSyntax.DateOrder} dmy|mdy|ymd", "The order of day, month and year in --date and in the file's "
+            + "dates. With this option, a year may have two digits."),
         new(Strict, "Skip rows that look like duplicates or reversed payments. Fail on any other ambiguous input."),
         new($"{ExpectedTotal.Option} AMOUNT", "Book nothing unless all balances would then add up to this."),
         new(AllowSimilar, "Accept a deposit that seems to repeat an earlier one under another key."),
