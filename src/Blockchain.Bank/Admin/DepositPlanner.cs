@@ -156,7 +156,7 @@ internal sealed class DepositPlanner
     private void RefuseClosedAccounts()
     {
         string advice = _isFromPage ? " Choose Change, give the row to the group's own account, and pay the money back."
-            : _isStrict ? "" : " If this row is deposited already, --strict holds it.";
+            : _isStrict ? "" : " If this row is deposited already, --strict skips it.";
         _checker.Errors.AddRange(_rows.Where(row => row.Status == RowStates.Ready && _closed.ContainsKey(row.Line))
             .Select(row => (row.Line, _closed[row.Line] + advice)));
     }

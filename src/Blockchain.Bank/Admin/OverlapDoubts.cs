@@ -13,7 +13,7 @@ internal sealed class OverlapDoubts(bool isStrict, bool isFromPage)
 
     private string Advice => isStrict
         ? DepositSingly
-        : " If they are the same, add --strict, which holds such rows and deposits the rest. If they are further "
+        : " If they are the same, add --strict, which skips such rows and deposits the rest. If they are further "
             + "deposits, add --allow-similar.";
 
     public static ListDoubt DescribeReversed(DatedRow row)

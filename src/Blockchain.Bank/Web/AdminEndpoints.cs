@@ -36,7 +36,7 @@ internal static class AdminEndpoints
         });
 
         routes.MapGet(AdminRoutes.Status, admin.GetStatusAsync).WithName("getStatus")
-            .WithSummary("Members, their versions, the lock holder and the awaited accounts.");
+            .WithSummary("Clients, their versions, the lock holder and the awaited accounts.");
         routes.MapPost(AdminRoutes.Evict, admin.EvictAsync).WithName("evictMember")
             .WithSummary("Removes a participant from the view.");
         routes.MapPost(AdminRoutes.Suspension, admin.SetSuspendedAsync).WithName("setSuspension")

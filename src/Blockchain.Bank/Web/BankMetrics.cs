@@ -23,7 +23,7 @@ internal sealed class BankMetrics
         meter.CreateObservableGauge(
             "blockchain_blocks", () => store.Count, description: "Durable blocks of the ledger.");
         meter.CreateObservableGauge(
-            "blockchain_members", () => service.Group.Members, description: "Members of the lock group.");
+            "blockchain_members", () => service.Group.Members, description: "Participants in the lock group.");
         meter.CreateObservableGauge(
             "blockchain_followers", () => service.Group.Followers,
             description: "Connected followers outside the lock group.");

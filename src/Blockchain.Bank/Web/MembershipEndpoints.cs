@@ -24,7 +24,7 @@ internal static class MembershipEndpoints
     public static void MapMembership(this IEndpointRouteBuilder app)
     {
         app.MapPost(BankRoutes.Join, JoinAsync).WithName("join")
-            .WithSummary("Makes a client a member of the next view.")
+            .WithSummary("Makes a client a participant in the next view.")
             .ProducesProblem(400).ProducesProblem(403).ProducesProblem(409).ProducesProblem(413).ProducesProblem(429)
             .ProducesProblem(503);
         app.MapPost(BankRoutes.Leave, LeaveAsync).WithName("leave")

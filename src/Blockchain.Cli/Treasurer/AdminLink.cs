@@ -78,7 +78,7 @@ internal sealed class AdminLink(
         "refused" => refusal,
         "bad-request" or "not-ended" or "not-ready" => null,
         "confirmation-required" => PageFindings.LocksOut,
-        "clock-in-doubt" => "the bank doubts its clock, so it books nothing. Ask your operator to check it.",
+        "clock-in-doubt" => "the bank's clock may be wrong, so it books nothing. Ask your operator to check it.",
         "total-differs" => "the balances have changed since your review. Nothing was deposited. Check the file again.",
         "not-found" => "the bank does not know this account or request. Reload the page. If that does not help, ask "
             + "your operator to restart the bank.",

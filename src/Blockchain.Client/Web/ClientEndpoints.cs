@@ -28,7 +28,7 @@ internal static class ClientEndpoints
         routes.MapGet(ClientRoutes.Queue, QueueAsync).WithName("getQueue").WithTags(ClientOpenApi.StateTags)
             .WithSummary("The request queue.");
         routes.MapGet(ClientRoutes.Clock, ClockAsync).WithName("getClock").WithTags(ClientOpenApi.StateTags)
-            .WithSummary("The Lamport clock, and whether the client is a member.");
+            .WithSummary("The Lamport clock, and whether the client is a participant.");
         routes.MapGet(ClientRoutes.Checkpoint, CheckpointAsync).WithName("getCheckpoint")
             .WithSummary("The latest checkpoint of the bank that this client has.")
             .Produces<LedgerCheckpointDto>().ProducesProblem(404);

@@ -26,7 +26,7 @@ public sealed class DepositListTests
         await site.AdminAsync("close", "ann");
         const string June = Headings + "ann,30,a,,2024-05-28\nbob,30,b,,2024-06-03\n";
 
-        await RefuseAsync(June, "--yes", "*line 2*closed*--strict holds it.");
+        await RefuseAsync(June, "--yes", "*line 2*closed*--strict skips it.");
         await RefuseAsync(June + "ann,30,c,,2024-06-04\n", "--strict", "*1 error*line 4*closed.");
         await site.RunListAsync<DepositListDto>("deposit", June, "--strict");
 

@@ -74,7 +74,7 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
             items[i] = outcome == Outcome.Success ? items[i] : Abort(items[i], outcome);
             if (outcome == Outcome.Success && !order.OverridesHolds && DescribeSent(items[i].Transfer) is { } sent)
             {
-                Warnings.Add((items[i].Line, $"this row may be partly paid: {sent}. --strict holds such rows."));
+                Warnings.Add((items[i].Line, $"this row may be partly paid: {sent}. --strict skips such rows."));
             }
         }
     }

@@ -4,7 +4,7 @@ using Blockchain.Host.Links;
 
 namespace Blockchain.Client.Links;
 
-/// <summary>Counts what a client sends to other members.</summary>
+/// <summary>Counts what a client sends to other participants.</summary>
 internal sealed class PeerMetrics
 {
     private long _requests;
@@ -20,9 +20,9 @@ internal sealed class PeerMetrics
             description: "Mutual exclusion messages sent to peers, by kind.");
         meter.CreateObservableCounter(
             "blockchain_control_messages_sent", () => Volatile.Read(ref _control),
-            description: "Acknowledgements and heads sent to other members.");
+            description: "Acknowledgements and heads sent to other participants.");
         meter.CreateObservableCounter(
-            "blockchain_peer_writes", () => Written.Writes, description: "Writes on links to other members.");
+            "blockchain_peer_writes", () => Written.Writes, description: "Writes on links to other participants.");
     }
 
     public LinkCounters Written { get; } = new();

@@ -14,9 +14,9 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
 
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "owed", [], "[forgive KEY|dismiss]", "show what could not be collected", new OptionSet([]), Read,
-        "'collect --owed' retries your failed collections, but holds those that the payer's later transfers cover. "
-            + "With --strict, any later transfer holds them. 'collect --owed KEY' collects one anyway, and 'owed "
-            + "forgive KEY' drops it. 'owed dismiss' ends the current notices about collections from your own "
+        "'collect --owed' retries your failed collections, but skips those that the payer's later transfers cover. "
+            + "With --strict, it skips them after any later transfer. 'collect --owed KEY' collects one anyway, and "
+            + "'owed forgive KEY' drops it. 'owed dismiss' ends the current notices about collections from your own "
             + "account.");
 
     public static bool IsRetry(CommandWords words) =>

@@ -27,7 +27,7 @@ public sealed class TrackerHost : IAsyncDisposable
         _app = app;
         ILoggerFactory loggers = app.Services.GetRequiredService<ILoggerFactory>();
         _service = new TrackerService(options.Silence, time, loggers.CreateLogger("Blockchain.Tracker"));
-        app.MapGet(TrackerRoutes.Nodes, Nodes).WithSummary("The members of the network given as ?network=ID.")
+        app.MapGet(TrackerRoutes.Nodes, Nodes).WithSummary("The nodes of the network given as ?network=ID.")
             .Produces<NodesDto>().ProducesProblem(400);
         app.Map(TrackerRoutes.Track, ServeAsync).ExcludeFromDescription();
         app.Services.GetRequiredService<IMeterFactory>().Create(NodeWeb.Meter).CreateObservableGauge(
