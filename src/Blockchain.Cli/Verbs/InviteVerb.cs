@@ -70,19 +70,30 @@ public static class InviteVerb
         bool hasLink = invitation.FindWebLink() is not null;
         if (onlyLink && !hasLink)
         {
+            string kept = replace ? " The invitation was not replaced. To replace it now, omit --web." : string.Empty;
             throw new CliException(
-                ExitCode.Failed, $"no bank in {folder.Path} serves browsers. Start it with --web ADDRESS.");
+                ExitCode.Failed, $"no bank in {folder.Path} serves browsers. Start it with --web ADDRESS.{kept}");
         }
 
-        if (invitation.Find() is not { } line || (line.Scheme != Uri.UriSchemeHttps && !hasLink))
+        // A restored folder has no link until the bank has run, but its invitation must be replaceable before that.
+        Uri? line = invitation.Find();
+        bool isReachable = line?.Scheme == Uri.UriSchemeHttps || hasLink;
+        if (line is null || !(isReachable || replace))
         {
             throw new CliException(
                 ExitCode.Failed,
                 $"no bank in {folder.Path} can be reached from other machines. Start it with --listen "
-                    + "0.0.0.0:8000 --allow-remote.");
+                    + "0.0.0.0:8000 --allow-remote, or with --web ADDRESS for browsers.");
         }
 
         line = replace ? invitation.Replace(line) : line;
+        if (!isReachable)
+        {
+            Console.Error.WriteLine(
+                "The invitation is replaced. Once the bank runs with --web or TLS, run 'invite' again to print it.");
+            return;
+        }
+
         Uri? link = invitation.FindWebLink();
         if (Console.IsOutputRedirected)
         {

@@ -1,4 +1,7 @@
+using System.Net;
+using System.Text.Json.Nodes;
 using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.IntegrationTests.Cli;
@@ -113,14 +116,58 @@ public sealed class WebListenerTests
         bank.Output.Text.Should().ContainAll("'./ledger invite'", "'./ledger invite --web'");
     }
 
-    private static async Task<ProcessRunner> StartAsync(TempFolder data, string command = "blockchain")
+    /// <summary>Step 4 of a restore, for a bank on loopback that members reach through a proxy.</summary>
+    [Fact]
+    public async Task A_restored_invitation_is_replaced_before_the_bank_starts()
+    {
+        using TempFolder data = new();
+        Uri leaked;
+        await using (ProcessRunner bank = await StartAsync(data, usesTls: false))
+        {
+            leaked = new((await ProcessRunner.RunAsync(data, "invite", "--web")).Output);
+            await ProcessRunner.RunAsync(data, "backup", "monday");
+            bank.Kill();
+            await bank.WaitForExitAsync();
+        }
+
+        Directory.Move(data.Sub("bank"), data.Sub("lost"));
+        await ProcessRunner.RunAsync(data, "restore", "monday");
+
+        RunResult refused = await ProcessRunner.RunAsync(data, "invite", "--web", "--new");
+        refused.ExitCode.Should().Be(1);
+        refused.Errors.Should().Contain("was not replaced");
+        (await File.ReadAllTextAsync(data.Sub("bank", "invitation"))).Should().Contain(leaked.Fragment);
+
+        RunResult replaced = await ProcessRunner.RunAsync(data, "invite", "--new");
+        replaced.ExitCode.Should().Be(0, "{0}", replaced);
+        replaced.Errors.Should().Contain("is replaced");
+        await using ProcessRunner restored = await StartAsync(data, usesTls: false);
+        Uri link = new((await ProcessRunner.RunAsync(data, "invite", "--web")).Output);
+
+        using HttpClient http = new();
+        JsonNode challenge = JsonNode.Parse(await http.GetStringAsync(new Uri(link, "/challenge")))!;
+        http.DefaultRequestHeaders.Add("Blockchain-Proof", $"{challenge["challenge"]}");
+        (await ReadAsync(link)).Should().Be(HttpStatusCode.OK);
+        (await ReadAsync(leaked)).Should().Be(HttpStatusCode.Forbidden);
+
+        async Task<HttpStatusCode> ReadAsync(Uri invitation)
+        {
+            http.DefaultRequestHeaders.Authorization = new("Bearer", Pin.RightOf(invitation));
+            using HttpResponseMessage response = await http.GetAsync(new Uri(link, "/ledger"));
+            return response.StatusCode;
+        }
+    }
+
+    private static async Task<ProcessRunner> StartAsync(
+        TempFolder data, string command = "blockchain", bool usesTls = true)
     {
         string site = Directory.CreateDirectory(data.Sub("site")).FullName;
         await File.WriteAllTextAsync(Path.Combine(site, "index.html"), "page");
+        string[] tls = usesTls ? ["--tls"] : [];
         ProcessRunner bank = ProcessRunner.Start(
             data,
             new Dictionary<string, string> { ["BLOCKCHAIN_BROWSER_FILES"] = site, ["BLOCKCHAIN_COMMAND"] = command },
-            "bank", "--listen", "127.0.0.1:0", "--tls", "--web", "127.0.0.1:0");
+            ["bank", "--listen", "127.0.0.1:0", "--web", "127.0.0.1:0", .. tls]);
         await bank.WaitForOutputAsync("invite --web");
         return bank;
     }
