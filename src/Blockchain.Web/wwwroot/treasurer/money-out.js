@@ -73,8 +73,8 @@ export function moneyOut({ site }, { leftOut }, balances, decisions) {
             h("p", {}, "Nothing here is booked on this page. Enter each payout with ",
                 accountPage(site, "withdraw", "Withdraw"), " on the group's account page. If a payment that is "
                 + "deposited has been returned to its payer, the member gives that deposit back instead."),
-            hint("Check the box of a row that needs neither: a payout that its member has withdrawn, cash taken from "
-                + "the real-world account, or a payment that is still pending."),
+            hint("Check the box of a row that needs neither: a payout that you or a member have withdrawn, cash "
+                + "taken from the real-world account, or a payment that is still pending."),
             paged(leftOut, render)),
         comparison: section("Compare with the real money", field("Real money (optional)", real,
             "The balance in your online banking at the end of this download, plus the group's cash."), comparison),
