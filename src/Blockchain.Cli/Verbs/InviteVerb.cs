@@ -90,8 +90,7 @@ public static class InviteVerb
         if (!isReachable)
         {
             Console.Error.WriteLine(
-                "The invitation is replaced. Once the bank runs with --web or TLS, run 'invite' again to print it.");
-            return;
+                "The invitation is replaced. Before you pass it on, start the bank and run 'invite' again.");
         }
 
         Uri? link = invitation.FindWebLink();

@@ -143,6 +143,7 @@ public sealed class WebListenerTests
         replaced.Errors.Should().Contain("is replaced");
         await using ProcessRunner restored = await StartAsync(data, usesTls: false);
         Uri link = new((await ProcessRunner.RunAsync(data, "invite", "--web")).Output);
+        replaced.Output.Should().Contain(link.Fragment);
 
         using HttpClient http = new();
         JsonNode challenge = JsonNode.Parse(await http.GetStringAsync(new Uri(link, "/challenge")))!;
