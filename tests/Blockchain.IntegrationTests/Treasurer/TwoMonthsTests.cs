@@ -67,6 +67,7 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
         await _treasurer.SeeAsync("are final");
         await _club.PressAsync("All accounts");
         await _club.PressAsync("Download the report");
+        await _club.OnAsync("Download the report");
         string report = await File.ReadAllTextAsync(await _club.DownloadAsync("Download", _bank.Office));
 
         FiguresOf(report).Should().Be(FiguresOf(await KeepByCommandsAsync())).And.Contain(",850.00,");
