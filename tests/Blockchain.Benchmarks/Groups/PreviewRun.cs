@@ -107,7 +107,7 @@ internal static class PreviewRun
     private static async Task<double> ReviewAsync(IPage page, string file, int rows)
     {
         await page.Locator("nav").GetByText("Money in").ClickAsync();
-        await page.GetByText("Book a download").ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Book a download" }).ClickAsync();
         await page.GetByLabel("CSV file").SetInputFilesAsync(file);
         double seconds = await page.GetByText("Check the file").EvaluateAsync<double>(TimeClick);
         await page.GetByText($": {rows} ready.").WaitForAsync();

@@ -28,11 +28,8 @@ internal abstract class PageDriver
         Page.Locator("main:not([inert])").GetByRole(AriaRole.Heading, new() { Name = heading, Level = 1 }));
 
     /// <summary>Tabs to a button or link, and presses Enter.</summary>
-    public async Task PressAsync(string name)
-    {
-        await TabToAsync(Page.Locator("a, button, summary").Filter(new() { HasText = name, Visible = true }).First);
-        await Page.Keyboard.PressAsync("Enter");
-    }
+    public Task PressAsync(string name) =>
+        ActivateAsync(Page.Locator("a, button, summary").Filter(new() { HasText = name, Visible = true }).First);
 
     /// <summary>Tabs to a field, and replaces its text.</summary>
     public async Task TypeAsync(string label, string text)
@@ -61,8 +58,7 @@ internal abstract class PageDriver
             entry = Page.Locator("main").GetByRole(AriaRole.Link, new() { Name = link, Exact = true });
         }
 
-        await TabToAsync(entry);
-        await Page.Keyboard.PressAsync("Enter");
+        await ActivateAsync(entry);
         await OnAsync(heading);
     }
 
@@ -187,6 +183,21 @@ internal abstract class PageDriver
         {
             Assert.Fail($"{locator} is not in:\n{await Page.InnerTextAsync("body")}\n{Diagnostics}\n"
                 + string.Join('\n', Tab.Complaints));
+        }
+    }
+
+    // The browser fires hashchange some time after a link is pressed. Until then the old screen is still usable, and
+    // it may have the heading or the control that the test looks for next.
+    private async Task ActivateAsync(ILocator control)
+    {
+        await TabToAsync(control);
+        bool changesScreen = await control.EvaluateAsync<bool>(
+            """control => control.matches("a[href^='#']") && control.hash !== location.hash""");
+        IElementHandle? oldScreen = changesScreen ? await Page.QuerySelectorAsync("main > *") : null;
+        await Page.Keyboard.PressAsync("Enter");
+        if (oldScreen is not null)
+        {
+            await oldScreen.WaitForElementStateAsync(ElementState.Hidden);
         }
     }
 
