@@ -171,6 +171,7 @@ public sealed class TabDurabilityTests(Chromium browser) : IAsyncLifetime
 
         await alice.SendLineAsync("delay off");
         await _bob.PressAsync("Try again");
+        await _bob.OnAsync("Paid");
         await ExpectPaidOnceAsync();
     }
 
