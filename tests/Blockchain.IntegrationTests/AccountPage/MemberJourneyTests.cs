@@ -282,6 +282,7 @@ public sealed class MemberJourneyTests(Chromium browser)
 
         await maria.KillClientAsync();
         await maria.StartClientAsync();
+        await maria.Page.GotoAsync("about:blank");
         await maria.Page.GotoAsync(maria.Url.ToString());
         await maria.SeeAsync("1 of 2 have approved: bob.");
         await maria.CheckAsync("recovery");

@@ -186,8 +186,8 @@ internal abstract class PageDriver
         }
     }
 
-    // The browser fires hashchange some time after a link is pressed. Until then the old screen is still usable, and
-    // it may have the heading or the control that the test looks for next.
+    // The page redraws some time after a link is pressed. Until then the old screen is still usable, and it may have
+    // the heading or the control that the test looks for next.
     private async Task ActivateAsync(ILocator control)
     {
         await TabToAsync(control);

@@ -207,6 +207,7 @@ public sealed class TabDurabilityTests(Chromium browser) : IAsyncLifetime
         await _bob.PayAliceAsync("once");
 
         await _bob.Page.ReloadAsync();
+        await _bob.OnAsync("Paid");
         await ExpectPaidOnceAsync();
     }
 
