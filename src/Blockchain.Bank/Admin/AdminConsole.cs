@@ -20,25 +20,25 @@ internal sealed record AdminConsole(TextWriter Notices, Func<string, Task<string
     public bool IsScripted { get; init; }
 
     /// <summary>What a command does about its doubts. A dry run only reports them, as it does warnings.</summary>
-    public DoubtAction ActionFor(Arguments arguments)
+    public QuestionAction ActionFor(Arguments arguments)
     {
         Attendance attendance = CanAsk && !IsScripted ? Attendance.Attended : Attendance.Unattended;
         bool isHarmless = arguments.Has("--yes") || arguments.Has("--dry-run");
-        return new DoubtPolicy(arguments.Has(DoubtPolicy.StrictOption), isHarmless ? Attendance.Confirmed : attendance)
+        return new QuestionPolicy(arguments.Has(QuestionPolicy.StrictOption), isHarmless ? Attendance.Confirmed : attendance)
             .Action;
     }
 
     /// <summary>Reports doubts, and returns if the command is to go on.</summary>
     /// <param name="plan">What will be booked.</param>
     /// <exception cref="CliException">The operator declines, or the command is strict.</exception>
-    public async Task SettleAsync(DoubtAction action, string[] doubts, Func<string[]> plan, string verb)
+    public async Task SettleAsync(QuestionAction action, string[] doubts, Func<string[]> plan, string verb)
     {
-        foreach (string line in (action == DoubtAction.Ask ? plan() : []).Concat(doubts.Select(d => $"warning: {d}")))
+        foreach (string line in (action == QuestionAction.Ask ? plan() : []).Concat(doubts.Select(d => $"warning: {d}")))
         {
             await Notices.WriteLineAsync(line);
         }
 
-        if (action == DoubtAction.Stop)
+        if (action == QuestionAction.Stop)
         {
             throw new CliException(
                 ExitCode.Failed,
@@ -46,7 +46,7 @@ internal sealed record AdminConsole(TextWriter Notices, Func<string, Task<string
                     + "--yes.");
         }
 
-        if (action == DoubtAction.Ask && !await ConfirmAsync($"{verb} anyway?"))
+        if (action == QuestionAction.Ask && !await ConfirmAsync($"{verb} anyway?"))
         {
             throw new CliException(ExitCode.Failed, $"the {verb} was not confirmed; nothing was booked.");
         }

@@ -12,7 +12,7 @@ internal static class BookingCommands
     private const string Yes = "--yes";
     private const string DryRun = "--dry-run";
     private const string AllowSimilar = "--allow-similar";
-    private const string Strict = DoubtPolicy.StrictOption;
+    private const string Strict = QuestionPolicy.StrictOption;
 
     private static readonly AdminParameter LockOut =
         new(Yes, "Accept locking out old clients if the ledger moves to a newer format.");
@@ -203,13 +203,13 @@ internal static class BookingCommands
 
     // The repeat of a keyed deposit books nothing, so there is nothing to decide.
     private static async Task SettleAsync(
-        IBankAdmin bank, DepositBody deposit, string doubt, DoubtAction action, AdminConsole console,
+        IBankAdmin bank, DepositBody deposit, string doubt, QuestionAction action, AdminConsole console,
         CancellationToken cancel)
     {
         BookingDto? plan =
-            action == DoubtAction.Warn ? null : await SendAsync(bank, deposit with { DryRun = true }, console, cancel);
+            action == QuestionAction.Proceed ? null : await SendAsync(bank, deposit with { DryRun = true }, console, cancel);
         await console.SettleAsync(
-            plan is { Block: null } ? action : DoubtAction.Warn, [doubt],
+            plan is { Block: null } ? action : QuestionAction.Proceed, [doubt],
             () => [$"{plan!.Name} would receive a deposit of {deposit.Amount}   memo \"{deposit.Memo}\""], "deposit");
     }
 

@@ -6,10 +6,10 @@ namespace Blockchain.Bank.Admin;
 /// <summary><c>admin close</c>. Closing is permanent, so what it would leave unpaid or unguarded is a doubt.</summary>
 internal static class CloseCommand
 {
-    public static AdminAction Create(CloseBody body, DoubtAction onDoubt, AdminConsole console) =>
+    public static AdminAction Create(CloseBody body, QuestionAction onDoubt, AdminConsole console) =>
         async (bank, cancellationToken) =>
         {
-            if (onDoubt != DoubtAction.Warn && await PlanAsync(bank, body, onDoubt, cancellationToken) is { } plan
+            if (onDoubt != QuestionAction.Proceed && await PlanAsync(bank, body, onDoubt, cancellationToken) is { } plan
                 && ConsequencesOf(plan) is [_, ..] doubts)
             {
                 await console.SettleAsync(
@@ -37,7 +37,7 @@ internal static class CloseCommand
 
     /// <returns>Null if the bank is too old for a dry run, and the operator has not asked to be strict.</returns>
     private static async Task<BookingDto?> PlanAsync(
-        IBankAdmin bank, CloseBody body, DoubtAction onDoubt, CancellationToken cancellationToken)
+        IBankAdmin bank, CloseBody body, QuestionAction onDoubt, CancellationToken cancellationToken)
     {
         try
         {
@@ -45,7 +45,7 @@ internal static class CloseCommand
         }
         catch (ApiException error) when (error.Status == 400)
         {
-            if (onDoubt == DoubtAction.Stop)
+            if (onDoubt == QuestionAction.Stop)
             {
                 throw ListRequest.TooOld(error);
             }

@@ -43,7 +43,7 @@ internal sealed record DepositPlan(
         }
 
         // The caller books the rows, and every release of it stops at a warning and asks about a remark.
-        bool stops = new DoubtPolicy(isStrict, Attendance.Unattended).Action == DoubtAction.Stop;
+        bool stops = new QuestionPolicy(isStrict, Attendance.Unattended).Action == QuestionAction.Stop;
         string[]? doubts = stops ? null : ListErrors.Lines(Findings.Doubts);
         string[] warnings = ListErrors.Lines(Findings.Warnings.Concat(List.Warnings)
             .Concat(stops ? Findings.Doubts.Select(doubt => doubt.Message) : []));

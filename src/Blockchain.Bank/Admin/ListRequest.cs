@@ -10,10 +10,10 @@ namespace Blockchain.Bank.Admin;
 internal sealed record ListRequest(
     string File, ListOptions Options, bool IsDryRun, bool IsConfirmed, AdminConsole Console)
 {
-    public DoubtAction OnDoubt { get; init; }
+    public QuestionAction OnDoubt { get; init; }
 
     /// <summary>Whether the plan must be reviewed before anything is booked.</summary>
-    public bool ReviewsFirst => OnDoubt != DoubtAction.Warn || MayAsk;
+    public bool ReviewsFirst => OnDoubt != QuestionAction.Proceed || MayAsk;
 
     private bool MayAsk => Console.CanAsk && !IsDryRun && !IsConfirmed;
 
@@ -75,11 +75,11 @@ internal sealed record ListRequest(
         bool wouldBook = warnings is [] && states.Contains(RowStates.Ready);
         if (doubts is [_, ..])
         {
-            await Console.SettleAsync(wouldBook ? OnDoubt : DoubtAction.Warn, doubts, plan, verb);
+            await Console.SettleAsync(wouldBook ? OnDoubt : QuestionAction.Proceed, doubts, plan, verb);
         }
 
         // A job that has a terminal is asked only about unused columns. A person is not asked twice.
-        bool hasQuestion = OnDoubt != DoubtAction.Ask
+        bool hasQuestion = OnDoubt != QuestionAction.Ask
             ? remarks.Any(line => line.StartsWith(UnusedColumns.Subject, StringComparison.Ordinal))
             : remarks is [_, ..] && doubts is not [_, ..];
         if (MayAsk && hasQuestion && wouldBook && !await Console.ConfirmAsync($"{verb} anyway?"))

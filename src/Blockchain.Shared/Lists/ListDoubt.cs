@@ -1,6 +1,6 @@
 namespace Blockchain.Host.Csv;
 
-/// <summary>A doubt about a list. See <see cref="Terminal.DoubtPolicy"/>.</summary>
+/// <summary>A doubt about a list. See <see cref="Terminal.QuestionPolicy"/>.</summary>
 internal sealed record ListDoubt(int Line, string Text)
 {
     /// <summary>The lines that <c>admin deposit --strict</c> holds; empty if the doubt is about the whole list.

@@ -94,7 +94,7 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
             return Replies.Of(rejection);
         }
 
-        if (ActionOn(pay, list, plan) == DoubtAction.Stop)
+        if (ActionOn(pay, list, plan) == QuestionAction.Stop)
         {
             return Refuse($"{pay.File} has warnings, which --strict does not accept: {nothing}");
         }
@@ -124,19 +124,19 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
     }
 
     // Here every warning is treated as a doubt.
-    private static DoubtAction ActionOn(Command.Pay pay, TransferList list, BatchPlan plan)
+    private static QuestionAction ActionOn(Command.Pay pay, TransferList list, BatchPlan plan)
     {
         bool mayAsk = !pay.IsScripted || plan.Warnings.Count > list.Unasked;
         return plan.Warnings.Count > 0 || pay.Doubt != null
-            ? new DoubtPolicy(pay.Strict, mayAsk ? pay.Attendance : Attendance.Unattended).Action
-            : DoubtAction.Warn;
+            ? new QuestionPolicy(pay.Strict, mayAsk ? pay.Attendance : Attendance.Unattended).Action
+            : QuestionAction.Proceed;
     }
 
     private static IEnumerable<string> WarningsOf(Command.Pay pay, TransferList list, BatchPlan plan) =>
         list.Notes.Concat(plan.Warnings.Lines).Append(pay.Doubt).OfType<string>();
 
     private static bool IsUnconfirmed(Command.Pay pay, TransferList list, BatchPlan plan) =>
-        ActionOn(pay, list, plan) == DoubtAction.Ask
+        ActionOn(pay, list, plan) == QuestionAction.Ask
             || (pay.Attendance == Attendance.Unattended && list.HasDisplayNames && !pay.Yes);
 
     private BatchOrder OrderOf(Command.Pay pay, TransferList list) => new(list.Rows)
@@ -147,7 +147,7 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
         DryRun = pay.DryRun,
         Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: pay.AllowSimilar),
         Warnings = list.Warnings,
-        NeedsConfirmation = plan => ActionOn(pay, list, plan) == DoubtAction.Stop || IsUnconfirmed(pay, list, plan)
+        NeedsConfirmation = plan => ActionOn(pay, list, plan) == QuestionAction.Stop || IsUnconfirmed(pay, list, plan)
             || (pay.Attendance == Attendance.Attended && list.Columns.Remarks.Count > 0 && plan.Submitted.Any()),
         Checked = plan =>
         {

@@ -10,7 +10,7 @@ internal static class OrderSyntax
 
     public static readonly OptionSet Options = new(["--key"], "--wait", "--dry-run");
     public static readonly OptionSet MemoOptions =
-        new([.. Options.Valued, Arguments.Memo], [.. Options.Flags, DoubtPolicy.StrictOption]);
+        new([.. Options.Valued, Arguments.Memo], [.. Options.Flags, QuestionPolicy.StrictOption]);
 
     /// <param name="read">Makes the order without its memo and key; null if the words do not fit.</param>
     /// <param name="memoAt">The position of the memo, which follows the amount; null if there is none.</param>
@@ -34,7 +34,7 @@ internal static class OrderSyntax
                 return fault ?? new ParseFault($"{name}: {expected}. Usage: {name} {arguments}");
             }
 
-            order = order with { Memo = memo, Key = given["--key"], IsStrict = given.Has(DoubtPolicy.StrictOption) };
+            order = order with { Memo = memo, Key = given["--key"], IsStrict = given.Has(QuestionPolicy.StrictOption) };
             return order.Invalid is { } invalid
                 ? new ParseFault(invalid.Message)
                 : new Command.Place(order, given.Has("--dry-run")) { Doubt = given.FindDoubt(memoAt - 1) };

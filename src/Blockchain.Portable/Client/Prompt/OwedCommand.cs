@@ -42,8 +42,8 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
     public static async Task<Reply> ConfirmAndRunAsync(
         Command.CollectOwed retry, Func<Command.CollectOwed, string, Task<Reply>> run, ListDialog? dialog)
     {
-        DoubtPolicy policy = new(retry.Strict, Attendance.Attended);
-        if (dialog is null || policy.Action != DoubtAction.Ask || retry is not { Key: null, DryRun: false })
+        QuestionPolicy policy = new(retry.Strict, Attendance.Attended);
+        if (dialog is null || policy.Action != QuestionAction.Ask || retry is not { Key: null, DryRun: false })
         {
             return await run(retry, string.Empty);
         }

@@ -73,7 +73,7 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
         {
             DryRun = dryRun,
             Doubt = arguments.FindDoubt(isAmountFirst ? null : 1),
-            IsStrict = arguments.Has(DoubtPolicy.StrictOption),
+            IsStrict = arguments.Has(QuestionPolicy.StrictOption),
             IsAmountFirst = isAmountFirst,
             SecondAccount = secondAccount,
             OtherPayee = WordOrder.OtherPayee(arguments.Values),
@@ -179,7 +179,7 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
                 transfer.PaymentKey.Length == 0 ? null : transfer.PaymentKey, dryRun));
     }
 
-    /// <summary>Applies the <see cref="DoubtPolicy"/>.</summary>
+    /// <summary>Applies the <see cref="QuestionPolicy"/>.</summary>
     /// <returns>Null to carry out the order.</returns>
     private async Task<Reply?> ScreenAsync(Command command, Order order, bool dryRun, CancellationToken cancellation)
     {
@@ -195,10 +195,10 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
 
         // Scripts that pay by number with a numeric memo must keep running, even with --strict or at a terminal.
         bool isForPromptOnly = doubt is not null && command.Doubt is null;
-        DoubtAction action = isForPromptOnly
-            ? new DoubtPolicy(IsStrict: false, isAtPrompt ? attendance : Attendance.Unattended).Action
-            : new DoubtPolicy(order.IsStrict, attendance).Action;
-        if (action == DoubtAction.Warn || (doubt is null && !mayBeRetry))
+        QuestionAction action = isForPromptOnly
+            ? new QuestionPolicy(IsStrict: false, isAtPrompt ? attendance : Attendance.Unattended).Action
+            : new QuestionPolicy(order.IsStrict, attendance).Action;
+        if (action == QuestionAction.Proceed || (doubt is null && !mayBeRetry))
         {
             return null;
         }
@@ -217,7 +217,7 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
         }
 
         notice?.Invoke($"{wording.Of(preview.Transfer)}{Replies.Details(preview.Transfer)}");
-        return action == DoubtAction.Ask
+        return action == QuestionAction.Ask
             ? Confirmation.Needed("the command was not confirmed; nothing was booked.")
             : Reply.Error(
                 ExitCode.Failed, "refused", "the input is ambiguous and --strict is set, so nothing was booked.");
