@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Blockchain.Core;
+using Blockchain.IntegrationTests.AccountPage;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests.Releases;
 using Blockchain.WebTests.Support;
@@ -96,6 +97,43 @@ public sealed class TabReleaseTests(Chromium browser)
         await tara.GoAsync("Overview", "tara");
         (await tara.Page.InnerTextAsync("main")).Should().NotContainAny("Held for review", "is missing");
         (await bank.MemosAsync()).Should().Equal("Grüße", "pending-tara", "afterward");
+        tara.ExpectNoErrors();
+    }
+
+    [TabFact]
+    public async Task The_storage_of_0_11_0_keeps_its_held_payment_its_collections_and_its_requests()
+    {
+        Release release = new("0.11.0");
+        JsonNode expected = release.Expected("tab-indexeddb.json");
+        await using WebBank bank = new([]);
+        release.Unpack("tab.tar.gz", bank.Office.Path);
+        await bank.StartAsync();
+        string site = (await bank.RunAsync("invite", "--web")).Split('#')[0];
+        await using Phone tara = new(browser);
+        await tara.OpenAsync($"{site}client.json");
+        await tara.Page.EvaluateAsync(Load, await File.ReadAllTextAsync(release.PathOf("tab-indexeddb.json")));
+
+        await tara.Page.GotoAsync(site);
+
+        await tara.SeeAsync("Up to date");
+        await tara.SeeAsync($"{expected["balance"]}");
+        await tara.PressAsync("See who owes");
+        await tara.SeeAsync("31.00");
+        (await tara.Page.InnerTextAsync("main")).Should().NotContain("32.00", "it was forgiven");
+        await tara.Page.GotoAsync($"{site}{expected["paidRequest"]}");
+        await tara.SeeAsync(RequestTests.AlreadyPaid);
+        await tara.Page.GotoAsync($"{site}{expected["unpaidRequest"]}");
+        await tara.SeeAsync("Tea 🌱");
+        await tara.ConfirmAsync("Paid");
+        (await bank.MemosAsync()).Should().NotContain("held-tara");
+
+        await tara.GoAsync("Overview", "tara");
+        await tara.Page.Locator("li", new() { HasText = "held-tara" }).GetByText("Send", new() { Exact = true })
+            .ClickAsync();
+        await tara.PressAsync("Send it");
+        await tara.OnAsync("Paid");
+        (await bank.MemosAsync()).Should().ContainSingle(memo => memo == "held-tara");
+        (await bank.RunAsync("statement", "omar", bank.Address)).Should().Contain("12.25");
         tara.ExpectNoErrors();
     }
 

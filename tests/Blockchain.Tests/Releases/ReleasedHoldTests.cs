@@ -1,0 +1,27 @@
+using Blockchain.Client;
+using Blockchain.Tests.Client;
+using Blockchain.Tests.Operations;
+
+namespace Blockchain.Tests.Releases;
+
+/// <summary>A client whose account page of 0.11.0 set a payment aside, because another device had paid.</summary>
+public sealed class ReleasedHoldTests
+{
+    private static readonly Release Release = new("0.11.0");
+
+    [Fact]
+    public async Task A_held_payment_stays_held_and_only_the_unforgiven_collection_is_owed()
+    {
+        await using Site site = new();
+        Release.Unpack("tab.tar.gz", site.Data);
+        await ReleasedLedgerTests.ShouldMatchAsync(site.Folder.Path, Release.Expected("tab.tar.gz"));
+        await site.StartBankAsync();
+        ClientHost dora = await site.MemberAsync("dora");
+
+        await SmallNetwork.PayAsync(dora, 1, 1_00);
+
+        (await dora.ScriptAsync("queue")).Should().Contain("dora pays alice 3.09: HELD");
+        (await dora.ScriptAsync("owed")).Should().Contain("dora-unpaid").And.NotContain("dora-forgiven");
+        (await site.BalancesAsync()).Should().Be("alice 11.30, dora 8.80, omar 11.50, tara 8.40");
+    }
+}
