@@ -8,7 +8,7 @@ namespace Blockchain.Core;
 public sealed record ProgramVersion(string Release, int Protocol, int OldestFormat, int NewestFormat)
 {
     /// <summary>This program.</summary>
-    public static ProgramVersion Current { get; } = new("0.11.0", Protocol: 7, OldestFormat: 1, NewestFormat: 4);
+    public static ProgramVersion Current { get; } = new("0.12.0", Protocol: 7, OldestFormat: 1, NewestFormat: 4);
 
     /// <summary>A program that declares nothing, because it predates version negotiation.</summary>
     public static ProgramVersion Undeclared { get; } = new("0.3", Protocol: 2, OldestFormat: 2, NewestFormat: 2);
