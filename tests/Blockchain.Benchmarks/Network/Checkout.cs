@@ -9,7 +9,7 @@ internal sealed class Checkout
     private const string Program = "blockchain.dll";
     private const string Runtime = "dotnet";
     /// <summary>The version of <see cref="Release"/>.</summary>
-    public const string ReleaseVersion = "0.10.0";
+    public const string ReleaseVersion = "0.11.0";
 
     private static readonly string Output = Path.Combine("bin", "Release", "net10.0");
     private readonly string[] _program;

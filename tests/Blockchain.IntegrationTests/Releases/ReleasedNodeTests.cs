@@ -64,13 +64,24 @@ public sealed class ReleasedNodeTests : IDisposable
         await RunAsync("wallet", "send", "alice", "1", "--name", "bob", "--passphrase-file", passphrase, "--node", url);
     }
 
-    [CommitFact(ReleasedProgram.Commit090)]
-    public Task A_node_of_0_9_0_serves_keyed_payments_and_their_status() =>
-        ShouldServeKeyedPaymentsAsync("0.9.0", ReleasedProgram.Commit090);
+    [CommitFact(ReleasedProgram.Commit)]
+    [Trait("Stage", "last-release")]
+    public async Task A_node_of_the_last_release_serves_keyed_payments_and_their_status()
+    {
+        new Release(ReleasedProgram.Version).Unpack("open.tar.gz", _data.Path);
+        await using ProcessRunner node = ProcessRunner.StartFile(
+            "dotnet", _data, new Dictionary<string, string>(), await ReleasedProgram.BuildAsync(),
+            "node", "--alone", "--listen", "127.0.0.1:0", "--json");
+        string url = $"{JsonNode.Parse(await node.WaitForOutputAsync("listening"))!["address"]}";
+        string[] send = ["wallet", "send", "bob", "1", "--key", "rent", "--name", "alice", "--node", url];
 
-    [CommitFact(ReleasedProgram.LastCommit)]
-    public Task A_node_of_the_last_release_serves_keyed_payments_and_their_status() =>
-        ShouldServeKeyedPaymentsAsync(ReleasedProgram.LastVersion, ReleasedProgram.LastCommit);
+        string txid = $"{(await RunAsync(send))["txid"]}";
+
+        $"{(await RunAsync(send))["txid"]}".Should().Be(txid);
+        JsonNode balance = await RunAsync("wallet", "balance", "--name", "alice", "--node", url);
+        balance["unconfirmed"]!.AsArray().Select(each => $"{each!["txid"]} {each["state"]}")
+            .Should().Equal($"{txid} pending");
+    }
 
     [Trait("Tier", "Quick")]
     [Theory]
@@ -109,24 +120,6 @@ public sealed class ReleasedNodeTests : IDisposable
         $"{started["network"]} {(int)started["height"]! + 1}".Should()
             .Be($"{expected["network"]} {expected["blocks"]}");
         return $"{started["address"]}";
-    }
-
-    private async Task ShouldServeKeyedPaymentsAsync(string version, string commit)
-    {
-        new Release(version).Unpack("open.tar.gz", _data.Path);
-        await using ProcessRunner node = ProcessRunner.StartFile(
-            "dotnet", _data, new Dictionary<string, string>(),
-            await ReleasedProgram.BuildAsync(commit),
-            "node", "--alone", "--listen", "127.0.0.1:0", "--json");
-        string url = $"{JsonNode.Parse(await node.WaitForOutputAsync("listening"))!["address"]}";
-        string[] send = ["wallet", "send", "bob", "1", "--key", "rent", "--name", "alice", "--node", url];
-
-        string txid = $"{(await RunAsync(send))["txid"]}";
-
-        $"{(await RunAsync(send))["txid"]}".Should().Be(txid);
-        JsonNode balance = await RunAsync("wallet", "balance", "--name", "alice", "--node", url);
-        balance["unconfirmed"]!.AsArray().Select(each => $"{each!["txid"]} {each["state"]}")
-            .Should().Equal($"{txid} pending");
     }
 
     private ProcessRunner StartNode() =>

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using Blockchain.Benchmarks.Peers;
 using Blockchain.Tests;
-using Xunit.Sdk;
 
 namespace Blockchain.IntegrationTests.Support;
 
@@ -71,8 +70,7 @@ public sealed class NetworkSpacesFactAttribute : FactAttribute
 }
 
 /// <summary>A long test that needs a commit, which a shallow clone or a source archive may lack.</summary>
-[TraitDiscoverer(CommitStageDiscoverer.TypeName, CommitStageDiscoverer.AssemblyName)]
-public sealed class CommitFactAttribute : FactAttribute, ITraitAttribute
+public sealed class CommitFactAttribute : FactAttribute
 {
     public CommitFactAttribute(string commit)
     {
