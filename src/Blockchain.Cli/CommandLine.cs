@@ -26,8 +26,7 @@ public static class CommandLine
         EnsureHome();
         RootCommand root = Create(arguments.FirstOrDefault());
         arguments = arguments is ["help", .. string[] verb] ? [.. verb, "--help"] : arguments;
-        (string[] words, string? misread) =
-            OptionText.Protect(root, arguments, static warning => TryWrite(Console.Error, $"warning: {warning}"));
+        (string[] words, string? misread) = OptionText.Protect(root, arguments);
         ParseResult parsed = root.Parse(words, Parser);
         if (arguments.FirstOrDefault(PlainText.IsDamaged) is { } damaged)
         {

@@ -7,9 +7,8 @@ namespace Blockchain.Cli;
 /// splits <c>-h:x</c> even where a value is due, and does not know the options of admin commands.</summary>
 internal static class OptionText
 {
-    /// <param name="warn">Told of an option that is followed by another, and so takes a later word.</param>
     /// <returns>The words to parse, with such values attached to their options; or a usage error.</returns>
-    public static (string[] Words, string? Fault) Protect(Command root, string[] arguments, Action<string>? warn = null)
+    public static (string[] Words, string? Fault) Protect(Command root, string[] arguments)
     {
         Command command = root;
         List<string> words = [];
@@ -30,11 +29,6 @@ internal static class OptionText
                 else if (value is not ['-', '-', ..])
                 {
                     words[^1] = $"{word}={rest.Dequeue()}";
-                }
-                else if (option is null && FindAtStart(command, value)?.Action is null)
-                {
-                    // Scripts may rely on this, but an unset shell variable looks the same.
-                    warn?.Invoke($"{word} is followed by another option, so it takes the next word that is not one.");
                 }
                 else
                 {

@@ -11,6 +11,9 @@ internal sealed record AdminReply(object Json, params string[] Lines)
 {
     /// <summary>The exit code of the subcommand.</summary>
     public int ExitCode { get; init; }
+
+    /// <summary>For the subcommand to call once it has written the result.</summary>
+    public Action? OnReported { get; init; }
 }
 
 /// <summary>An admin command whose arguments have been parsed.</summary>

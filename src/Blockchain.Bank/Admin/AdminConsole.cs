@@ -1,4 +1,5 @@
 using Blockchain.Commands;
+using Blockchain.Bank.Store;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
 
@@ -14,39 +15,34 @@ internal sealed record AdminConsole(TextWriter Notices, Func<string, Task<string
     /// <summary>What the command has written so far, which its failure must tell the operator.</summary>
     public WriteAttempt Attempt { get; init; } = new();
 
+    /// <summary>Where the subcommand leaves what a later one must know; null at the bank's own prompt.</summary>
+    public LedgerFolder? Folder { get; init; }
+
     public bool CanAsk => Ask is not null;
 
-    /// <summary>Whether a program reads the result. It is not asked about doubts, even at a terminal.</summary>
+    /// <summary>Whether a program reads the result. It is not asked, even at a terminal.</summary>
     public bool IsScripted { get; init; }
 
-    /// <summary>What a command does about its doubts. A dry run only reports them, as it does warnings.</summary>
-    public QuestionAction ActionFor(Arguments arguments)
+    /// <summary>What a command does about a question. A dry run asks nothing, and ends as a script would.</summary>
+    /// <param name="answer">The option that answers it; null if none does.</param>
+    public QuestionAction ActionFor(Arguments arguments, string? answer)
     {
-        Attendance attendance = CanAsk && !IsScripted ? Attendance.Attended : Attendance.Unattended;
-        bool isHarmless = arguments.Has("--yes") || arguments.Has("--dry-run");
-        return new QuestionPolicy(arguments.Has(QuestionPolicy.StrictOption), isHarmless ? Attendance.Confirmed : attendance)
-            .Action;
+        Attendance attendance = answer is not null && arguments.Has(answer) ? Attendance.Confirmed
+            : CanAsk && !IsScripted && !arguments.Has("--dry-run") ? Attendance.Attended
+            : Attendance.Unattended;
+        return new QuestionPolicy(arguments.Has(QuestionPolicy.StrictOption), attendance).Action;
     }
 
-    /// <summary>Reports doubts, and returns if the command is to go on.</summary>
-    /// <param name="plan">What will be booked.</param>
-    /// <exception cref="CliException">The operator declines, or the command is strict.</exception>
-    public async Task SettleAsync(QuestionAction action, string[] doubts, Func<string[]> plan, string verb)
+    /// <summary>Shows what will be booked and the questions about it, and returns if the operator accepts.</summary>
+    /// <exception cref="CliException">The operator declines.</exception>
+    public async Task RequireConsentAsync(IEnumerable<string> plan, IEnumerable<string> questions, string verb)
     {
-        foreach (string line in (action == QuestionAction.Ask ? plan() : []).Concat(doubts.Select(d => $"warning: {d}")))
+        foreach (string line in plan.Concat(questions.Select(question => $"warning: {question}")))
         {
             await Notices.WriteLineAsync(line);
         }
 
-        if (action == QuestionAction.Stop)
-        {
-            throw new CliException(
-                ExitCode.Failed,
-                "the input is ambiguous and --strict is set, so nothing was booked. To accept the warnings, add "
-                    + "--yes.");
-        }
-
-        if (action == QuestionAction.Ask && !await ConfirmAsync($"{verb} anyway?"))
+        if (!await ConfirmAsync($"{verb} anyway?"))
         {
             throw new CliException(ExitCode.Failed, $"the {verb} was not confirmed; nothing was booked.");
         }

@@ -9,18 +9,21 @@ namespace Blockchain.Bank.Admin;
 /// <summary>The grammar and output of the admin commands that are recorded in the chain.</summary>
 internal static class BookingCommands
 {
-    private const string Yes = "--yes";
+    private const string Yes = QuestionPolicy.YesOption;
     private const string DryRun = "--dry-run";
-    private const string AllowSimilar = "--allow-similar";
+    private const string AllowSimilar = QuestionPolicy.SimilarOption;
     private const string Strict = QuestionPolicy.StrictOption;
 
     private static readonly AdminParameter LockOut =
         new(Yes, "Accept locking out old clients if the ledger moves to a newer format.");
 
+    private static readonly AdminParameter NeverAsk = new(Strict, "Never ask, even at a terminal, and act as a script.");
+
     private static readonly AdminParameter[] AnyBooking =
     [
         new(DryRun, "Show what would be booked, and change nothing."),
-        new(Yes, "Accept warnings, including locking out old clients, and ask no questions."),
+        new(Yes, "Accept the input as it is read, and locking out old clients. It books no held row."),
+        NeverAsk,
     ];
 
     private static readonly AdminParameter[] AnyList =
@@ -31,6 +34,7 @@ internal static class BookingCommands
             + "sign of a negative amount, but a deposit drops it."),
         new("--ignore HEADING", "Disregard this column of the file; repeatable."),
         new("--strict-columns", "Refuse a file with an unused column that --ignore does not name."),
+        new($"{ListSyntax.Encoding} NAME", "The encoding of a file that is not UTF-8, such as windows-1252."),
     ];
 
     private static readonly AdminParameter[] AnyDeposit =
@@ -38,9 +42,8 @@ internal static class BookingCommands
         new("--date DATE", "Value date of the deposit, or of the file's rows that have none."),
         new($"{ListSyntax.DateOrder} dmy|mdy|ymd", "The order of day, month and year in --date and in the file's "
             + "dates. With this option, a year may have two digits."),
-        new(Strict, "Skip rows that look like duplicates or reversed payments. Fail on any other ambiguous input."),
         new($"{ExpectedTotal.Option} AMOUNT", "Book nothing unless all balances would then add up to this."),
-        new(AllowSimilar, "Accept a deposit that seems to repeat an earlier one under another key."),
+        new(AllowSimilar, "Book deposits that resemble earlier ones, by their dates or their keys."),
         .. AnyBooking,
     ];
 
@@ -66,15 +69,14 @@ internal static class BookingCommands
     [
         new("FILE.csv", $"A list of members. {ListLayout.Members.Rule}"),
         .. AnyBooking,
-        new(Strict, "Import nothing if there is a doubt about the list."),
         .. AnyList,
     ];
 
     private static readonly AdminParameter[] Closing =
     [
         AdminParameter.Account,
-        new(Strict, "Refuse if a collection is unpaid, or another account would have too few guardians."),
-        new(Yes, "Accept warnings, including locking out old clients, and ask no questions."),
+        NeverAsk,
+        new(Yes, "Close it even if that leaves a collection unpaid, an account unguarded or old clients locked out."),
     ];
 
     public static IReadOnlyList<AdminCommand> All { get; } =
@@ -106,17 +108,12 @@ internal static class BookingCommands
     private static AdminAction? Import(AdminLine line)
     {
         (Arguments arguments, ListOptions options) = line.ReadList();
-        ThrowIfInvalid(arguments.Fault?.Message ?? ListSyntax.Check(options, ListLayout.Members));
+        ThrowIfInvalid(arguments.Fault?.Message ?? ListSyntax.Check(options, ListLayout.Members)
+            ?? ListSyntax.CheckEncoding(arguments));
         return arguments.Values is [{ Text: { Length: > 0 } file }]
-            ? ListCommands.Import(RequestOf(file, options, arguments, line.Console))
+            ? ListCommands.Import(new ListRequest(file, options, arguments, line.Console))
             : null;
     }
-
-    private static ListRequest RequestOf(string file, ListOptions options, Arguments arguments, AdminConsole console) =>
-        new(file, options, arguments.Has(DryRun), arguments.Has(Yes), console)
-        {
-            OnDoubt = console.ActionFor(arguments),
-        };
 
     private static AdminAction? Deposit(AdminLine line)
     {
@@ -140,7 +137,7 @@ internal static class BookingCommands
         ThrowIfInvalid(total is null ? null : MemberCells.ReadTotal(total, out _));
         if (arguments.Values is [var name, var text, ..])
         {
-            return Deposit(arguments, name, text, date, line.Console);
+            return DepositCommand.Create(arguments, name, text, date, line.Console);
         }
 
         // Without its amount, the name of an account is not taken for a missing file.
@@ -150,76 +147,8 @@ internal static class BookingCommands
             return null;
         }
 
-        ThrowIfInvalid(ListSyntax.Check(options, ListLayout.Deposits));
-        ListRequest request = RequestOf(file, options, arguments, line.Console);
-        return ListCommands.Deposit(request, date, arguments.Has(AllowSimilar), arguments.Has(Strict), total);
-    }
-
-    private static AdminAction Deposit(
-        Arguments arguments, CommandWord name, CommandWord text, string? date, AdminConsole console)
-    {
-        ThrowIfInvalid(MemberCells.ValueOf(text.Text) < 0
-            ? $"the amount must be positive, not {FieldText.Excerpt(text.Text)}. Only the account or its "
-                + "guardians can take a deposit back. At the account's client, run 'refund BLOCK' to correct a "
-                + "deposit, or 'withdraw AMOUNT' to correct an opening balance. If the account is unclaimed, start "
-                + "that client with 'client --manage INVITATION'."
-            : null);
-        string? key = arguments["--key"];
-        ParseFault? badMemo = arguments.ReadMemo(2, out string memo);
-        ThrowIfInvalid(FieldText.ParseAmount(text.Text, out Money amount) ?? arguments.CheckAmountEnds(1)?.Message
-            ?? badMemo?.Message ?? FieldText.CheckMemo(memo) ?? FieldText.CheckKey(key));
-        return async (bank, cancel) =>
-        {
-            DepositBody deposit = new(name.Text, text.Text, memo, key, arguments.Has(Yes))
-            {
-                AllowSimilar = arguments.Has(AllowSimilar),
-                Date = date,
-                DryRun = arguments.Has(DryRun),
-                ExpectTotal = arguments[ExpectedTotal.Option],
-            };
-            if (arguments.FindDoubt(amountAt: 1) is { } doubt)
-            {
-                await SettleAsync(
-                    bank, deposit with { Amount = $"{amount}" }, doubt, console.ActionFor(arguments), console, cancel);
-            }
-
-            BookingDto result = await SendAsync(bank, deposit, console, cancel);
-            bool isPlanned = result is { DryRun: true, Block: null };
-            string details = (memo.Length > 0 ? $"   memo \"{memo}\"" : "") + (date is null ? "" : $"   date {date}")
-                + (key is null ? "" : result.Changed || isPlanned ? $"   key {key}" : $"   deposited before as {key}");
-            return new(
-                result,
-                [
-                    isPlanned
-                        ? $"{result.Name} would receive a deposit of {amount}{details}"
-                        : $"{result.Name} receives a deposit of {amount}   {Place(result)}{details}",
-                    $"balance {(isPlanned ? "would be " : "")}{result.Balance}",
-                    .. result.Note is { } note ? [$"note: {note}"] : (string[])[],
-                    .. result.DryRun ? ["dry run: nothing was deposited"] : (string[])[],
-                    .. result.ClockWarning is { } warning ? [$"warning: {warning}"] : (string[])[],
-                ]);
-        };
-    }
-
-    // The repeat of a keyed deposit books nothing, so there is nothing to decide.
-    private static async Task SettleAsync(
-        IBankAdmin bank, DepositBody deposit, string doubt, QuestionAction action, AdminConsole console,
-        CancellationToken cancel)
-    {
-        BookingDto? plan =
-            action == QuestionAction.Proceed ? null : await SendAsync(bank, deposit with { DryRun = true }, console, cancel);
-        await console.SettleAsync(
-            plan is { Block: null } ? action : QuestionAction.Proceed, [doubt],
-            () => [$"{plan!.Name} would receive a deposit of {deposit.Amount}   memo \"{deposit.Memo}\""], "deposit");
-    }
-
-    private static Task<BookingDto> SendAsync(
-        IBankAdmin bank, DepositBody deposit, AdminConsole console, CancellationToken cancel)
-    {
-        string advice = deposit.Key is null ? BookingCall.CheckUnkeyed : BookingCall.RepeatKeyed;
-        return ListRequest.SendAsync(
-            console.Attempt, deposit.ExpectTotal != null, () => bank.DepositAsync(deposit, cancel),
-            deposit.DryRun ? null : advice, cancel);
+        ThrowIfInvalid(ListSyntax.Check(options, ListLayout.Deposits) ?? ListSyntax.CheckEncoding(arguments));
+        return ListCommands.Deposit(new ListRequest(file, options, arguments, line.Console), date, total);
     }
 
     private static AdminAction? Limit(AdminLine line)
@@ -244,7 +173,8 @@ internal static class BookingCommands
     {
         Arguments arguments = line.Read();
         return arguments.Values is [var name]
-            ? CloseCommand.Create(new(name.Text, arguments.Has(Yes)), line.Console.ActionFor(arguments), line.Console)
+            ? CloseCommand.Create(
+                new(name.Text, arguments.Has(Yes)), line.Console.ActionFor(arguments, Yes), line.Console)
             : null;
     }
 
@@ -262,7 +192,7 @@ internal static class BookingCommands
         };
     }
 
-    private static void ThrowIfInvalid(string? error)
+    public static void ThrowIfInvalid(string? error)
     {
         if (error is not null)
         {

@@ -44,7 +44,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
     public Task<BookingDto> DepositAsync(DepositBody body, CancellationToken cancel)
     {
         DepositRequest request = Read(body);
-        return _orders.RunAsync(bank => Deposit(bank, request), cancel);
+        return _orders.RunAsync(bank => Deposit(bank, request, isChecked: false), cancel);
     }
 
     /// <summary>A deposit that is repeated or refused ends a batch, and is answered alone once it comes first.
@@ -61,7 +61,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
                 return BookTogether(bank, orders);
             }
 
-            return Deposit(bank, requests[0]) is { } result ? new([result]) : null;
+            return Deposit(bank, requests[0], isChecked: true) is { } result ? new([result]) : null;
         }
     }
 
@@ -152,7 +152,9 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         }
     }
 
-    private BookingDto? Deposit(BankProcess bank, DepositRequest request)
+    /// <param name="isChecked">Whether it is a row of a list, whose check has compared it with earlier deposits.
+    /// </param>
+    private BookingDto? Deposit(BankProcess bank, DepositRequest request, bool isChecked)
     {
         DepositBody body = request.Body;
         Account account = find(bank, body.Account);
@@ -165,6 +167,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
             return Unchanged(account) with { Block = index, Txid = $"{first}", DryRun = body.DryRun, Note = note };
         }
 
+        ThrowIfRefused(isChecked ? null : request.FindTwin(bank.Ledger, account));
         OperatorOrder.Deposit order = request.To(account);
         if (body.DryRun)
         {
@@ -187,10 +190,17 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
             return current;
         }
 
+        Require(bank, order, body.Confirm);
+        BookingDto plan = WithConsequences(current with { DryRun = true }, bank.Ledger);
         if (body.DryRun)
         {
-            Require(bank, order, body.Confirm);
-            return WithConsequences(current, bank.Ledger);
+            return plan;
+        }
+
+        if (!body.Confirm && body.Strict != false && CloseCommand.ConsequencesOf(plan) is [_, ..] questions)
+        {
+            string summary = $"the account of {account.Name} was not closed. To close it for good all the same, add --yes:";
+            throw OrderRunner.Conflict("confirmation-required", string.Join("\n  ", [summary, .. questions]));
         }
 
         return Book(bank, order, body.Confirm) is { } closed ? WithConsequences(closed, bank.Ledger) : null;

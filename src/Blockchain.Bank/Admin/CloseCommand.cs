@@ -3,20 +3,23 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Bank.Admin;
 
-/// <summary><c>admin close</c>. Closing is permanent, so what it would leave unpaid or unguarded is a doubt.</summary>
+/// <summary><c>admin close</c>. Closing is permanent, so what it would leave unpaid or unguarded is a question.</summary>
 internal static class CloseCommand
 {
-    public static AdminAction Create(CloseBody body, QuestionAction onDoubt, AdminConsole console) =>
+    public static AdminAction Create(CloseBody body, QuestionAction onQuestion, AdminConsole console) =>
         async (bank, cancellationToken) =>
         {
-            if (onDoubt != QuestionAction.Proceed && await PlanAsync(bank, body, onDoubt, cancellationToken) is { } plan
-                && ConsequencesOf(plan) is [_, ..] doubts)
+            CloseBody closing = body;
+            if (onQuestion == QuestionAction.Ask
+                && await bank.CloseAsync(body with { DryRun = true }, cancellationToken) is var plan
+                && ConsequencesOf(plan) is [_, ..] questions)
             {
-                await console.SettleAsync(
-                    onDoubt, doubts, () => [$"the account of {plan.Name} would be closed for good"], "close");
+                await console.RequireConsentAsync(
+                    [$"the account of {plan.Name} would be closed for good"], questions, "close");
+                closing = body with { Strict = false };
             }
 
-            BookingDto result = await console.Attempt.SendAsync(() => bank.CloseAsync(body, cancellationToken));
+            BookingDto result = await console.Attempt.SendAsync(() => bank.CloseAsync(closing, cancellationToken));
             return new(
                 result,
                 [
@@ -34,23 +37,4 @@ internal static class CloseCommand
             $"{row.Collector} could not collect {row.Amount} from {row.Payer}, block {row.Block}"
                 + (row.SentIn is null ? "" : "; it may have been paid by hand")),
     ];
-
-    /// <returns>Null if the bank is too old for a dry run, and the operator has not asked to be strict.</returns>
-    private static async Task<BookingDto?> PlanAsync(
-        IBankAdmin bank, CloseBody body, QuestionAction onDoubt, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await bank.CloseAsync(body with { DryRun = true }, cancellationToken);
-        }
-        catch (ApiException error) when (error.Status == 400)
-        {
-            if (onDoubt == QuestionAction.Stop)
-            {
-                throw ListRequest.TooOld(error);
-            }
-
-            return null;
-        }
-    }
 }

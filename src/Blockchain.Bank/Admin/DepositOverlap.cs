@@ -9,7 +9,7 @@ namespace Blockchain.Bank.Admin;
 /// statement. Their keys differ, so only the account, amount and value date can show it.</summary>
 internal sealed class DepositOverlap
 {
-    // Less than the time between two monthly payments, even if a holiday has delayed the first.
+    // Rows this recent are matched first. It is less than the time between two monthly payments.
     private const int MaxDaysUntilBooked = 24;
 
     private readonly (Transfer Deposit, DateOnly? Date)[] _earlier;
@@ -38,17 +38,16 @@ internal sealed class DepositOverlap
     /// <summary>The same under any other key, or none.</summary>
     public (Transfer Deposit, DateOnly? Date)[] Others => _earlier;
 
-    /// <summary>Says what the first of some shared rows resembles, and lists the others.</summary>
-    public static string Describe(IReadOnlyList<SharedRow> shared, bool showsKey = true)
+    /// <summary>Says what a row resembles.</summary>
+    public static string Describe(SharedRow shared, bool showsKey)
     {
-        (DatedRow row, Transfer earlier, bool isDated) = shared[0];
+        (DatedRow row, Transfer earlier, bool isDated) = shared;
         string when = isDated ? $"with the value date {row.Date:O}" : $"booked on {DerivedKeys.DayOf(earlier)}";
         string key = earlier.PaymentKey.Length == 0 ? ", without a key" : $", as '{earlier.PaymentKey}'";
-        string memo = earlier.Memo.Length == 0 || shared[0].IsLikely
+        string memo = earlier.Memo.Length == 0 || shared.IsCertain
             ? string.Empty
             : $", with the memo \"{FieldText.Excerpt(earlier.Memo)}\"";
-        return $"{row.Name} already has a deposit of {row.Amount} {when}{(showsKey ? key : null)}{memo}"
-            + $"{RowFilter.Note(". The same applies to lines", shared.Skip(1).Select(each => each.Row.Line))}.";
+        return $"{row.Name} already has a deposit of {row.Amount} {when}{(showsKey ? key : null)}{memo}.";
     }
 
     /// <summary>Matches each earlier deposit with at most one row, first by value date and then by booking day.
@@ -89,8 +88,8 @@ internal sealed class DepositOverlap
         from row in equal.Take(deposits.Count())
         select row;
 
-    /// <summary>A doubt for each ready row that has an earlier deposit's account and amount, but no date.</summary>
-    public IEnumerable<ListDoubt> FindIncomparable(List<DepositRowDto> rows, HashSet<string> repeated)
+    /// <summary>A hold for each ready row that has an earlier deposit's account and amount, but no date.</summary>
+    public IEnumerable<RowHold> FindIncomparable(List<DepositRowDto> rows, HashSet<string> repeated)
     {
         IEnumerable<Transfer> deposits =
             _earlier.Select(each => each.Deposit).Where(deposit => !repeated.Contains(deposit.PaymentKey));
@@ -99,10 +98,8 @@ internal sealed class DepositOverlap
             where row is { Status: RowStates.Ready, Date: null }
             join deposit in deposits on (row.Id, row.Amount) equals (deposit.To, $"{deposit.Amount}") into equal
             where equal.Any()
-            select new ListDoubt(
-                row.Line,
-                $"{row.Name} already has a deposit of {row.Amount}, and --strict needs a date to tell this row from "
-                    + "it. If the file has dates, add --column date=HEADING.");
+            select new RowHold(
+                row.Line, $"{row.Name} already has a deposit of {row.Amount}, and this row has no date to tell them apart.");
     }
 
     /// <summary>Matches rows and undated deposits that all have one account and amount.</summary>
@@ -138,48 +135,57 @@ internal sealed class DepositOverlap
                 }
 
                 isMatched[at] = true;
-                shared.Add(new SharedRow(rows[at], deposit, IsDated: false) { IsOld = isOld });
+                shared.Add(new SharedRow(rows[at], deposit, IsDated: false));
             }
 
             deposits = left;
         }
     }
 
-    private IEnumerable<SharedRow> MatchDated(IEnumerable<DatedRow> rows, IEnumerable<Transfer> deposits)
+    // Equal memos are matched first, and among them the deposits of other lists.
+    private List<SharedRow> MatchDated(IEnumerable<DatedRow> rows, IEnumerable<Transfer> deposits)
     {
-        HashSet<string> listed = [.. rows.Select(row => KeyForms.OfMemo(row.Memo))];
-        HashSet<string> booked = [.. deposits.Select(MemoOf)];
-        HashSet<string> keyed = [.. deposits.Where(each => each.PaymentKey.Length > 0).Select(MemoOf)];
-        IEnumerable<(DatedRow Row, bool IsLikely)> ranked =
-            from row in rows
-            let memo = KeyForms.OfMemo(row.Memo)
-            let isLikely = _prefix is not null && keyed.Count > 0
-                && (memo.Length == 0 || keyed.Contains(memo) || keyed.Contains(string.Empty))
-            orderby (!keyed.Contains(memo), !isLikely, row.IsReturned, !booked.Contains(memo))
-            select (row, isLikely);
-        return ranked.Zip(
-            deposits.OrderBy(each => !listed.Contains(MemoOf(each))),
-            (each, deposit) => new SharedRow(each.Row, deposit, IsDated: true) { IsLikely = each.IsLikely });
+        // A returned row is held anyway, so it takes a deposit only if no other row does.
+        DatedRow[] ranked = [.. rows.OrderBy(row => row.IsReturned)];
+        Dictionary<string, Queue<Transfer>> byMemo = deposits.OrderBy(each => !IsListed(each))
+            .GroupBy(each => KeyForms.OfMemo(each.Memo))
+            .ToDictionary(equal => equal.Key, equal => new Queue<Transfer>(equal));
+        (List<SharedRow> shared, List<DatedRow> others) = ([], []);
+        foreach (DatedRow row in ranked)
+        {
+            if (byMemo.GetValueOrDefault(KeyForms.OfMemo(row.Memo)) is { Count: > 0 } equal)
+            {
+                Transfer deposit = equal.Dequeue();
+                bool isCertain = _prefix is not null && row.HasOwnDate && IsListed(deposit);
+                shared.Add(new SharedRow(row, deposit, IsDated: true) { IsCertain = isCertain });
+            }
+            else
+            {
+                others.Add(row);
+            }
+        }
 
-        static string MemoOf(Transfer deposit) => KeyForms.OfMemo(deposit.Memo);
+        IEnumerable<Transfer> left = byMemo.Values.SelectMany(equal => equal);
+        return [.. shared, .. others.Zip(left, (row, deposit) => new SharedRow(row, deposit, IsDated: true))];
+
+        bool IsListed(Transfer deposit) => DerivedKeys.IsFor(deposit.PaymentKey, ranked[0].Name);
     }
 }
 
 /// <summary>A row that is not booked under its own key, and has a value date.</summary>
 internal sealed record DatedRow(int Line, int Account, string Name, Money Amount, string Memo, DateOnly Date)
 {
-    /// <summary>Whether the list takes it back. It is in doubt anyway, so the other rows are matched first.</summary>
+    /// <summary>Whether the list takes it back.</summary>
     public bool IsReturned { get; init; }
+
+    /// <summary>Whether the date is in the row, and not one that was given for the whole list.</summary>
+    public bool HasOwnDate { get; init; }
 }
 
 /// <summary>A row, and the earlier deposit that it may repeat.</summary>
 internal sealed record SharedRow(DatedRow Row, Transfer Earlier, bool IsDated)
 {
-    /// <summary>Whether it is a warning, and not just a doubt: the row has a derived key, and no memo tells it from a
-    /// keyed deposit with its value date.</summary>
-    public bool IsLikely { get; init; }
-
-    /// <summary>Whether it is only a remark: the deposit has no value date, and was booked long after the row's.
-    /// </summary>
-    public bool IsOld { get; init; }
+    /// <summary>Whether the row counts as deposited: another list has booked one with its date and memo, and neither
+    /// has a key of its own that would tell them apart.</summary>
+    public bool IsCertain { get; init; }
 }

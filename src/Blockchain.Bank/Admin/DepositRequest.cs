@@ -8,6 +8,9 @@ namespace Blockchain.Bank.Admin;
 /// <summary>A deposit whose fields are valid, before the ledger has been consulted.</summary>
 internal sealed record DepositRequest(DepositBody Body, TransferId Id, Money Amount, DateOnly? Date)
 {
+    /// <summary>The type of the refusal of a deposit that may repeat an earlier one.</summary>
+    public const string Repeated = "possible-repeat";
+
     public ExpectedTotal? Total { get; init; }
 
     public string Key => Body.Key ?? string.Empty;
@@ -18,4 +21,13 @@ internal sealed record DepositRequest(DepositBody Body, TransferId Id, Money Amo
     /// <param name="earlier">The keyed deposits whose keys it might resemble.</param>
     public DepositCheck Check(BankProcess bank, Account account, IEnumerable<Transfer> earlier) => DepositCheck.Of(
         bank, To(account), earlier, key => !Body.AllowSimilar && KeyForms.Retyped(key) == KeyForms.Retyped(Key));
+
+    /// <summary>Compares it with earlier deposits as the row of a list would be. Without a date, nothing tells a repeat
+    /// from a further payment.</summary>
+    public (string Type, string Message)? FindTwin(LedgerState ledger, Account account) =>
+        Date is { } day && !Body.AllowSimilar && new DepositOverlap(ledger, prefix: null)
+            .Find([new DatedRow(0, account.Id, account.Name, Amount, Body.Memo ?? string.Empty, day)], []) is [var twin]
+            ? (Repeated, $"{DepositOverlap.Describe(twin, showsKey: true)} If this is a further payment, add "
+                + $"{QuestionPolicy.SimilarOption}.")
+            : null;
 }

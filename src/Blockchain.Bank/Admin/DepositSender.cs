@@ -5,10 +5,8 @@ using Blockchain.Host.Http;
 namespace Blockchain.Bank.Admin;
 
 /// <summary>Sends the rows of a checked deposit list to the bank, in order.</summary>
-internal sealed class DepositSender(IBankControl bank, WriteAttempt attempt, bool isConfirmed, bool isStrict = false)
+internal sealed class DepositSender(IBankControl bank, WriteAttempt attempt, bool isConfirmed)
 {
-    private bool _takesBatches = true;
-
     /// <summary>Called before each batch, with the number of rows that are left.</summary>
     public Action<int>? OnProgress { get; init; }
 
@@ -16,12 +14,6 @@ internal sealed class DepositSender(IBankControl bank, WriteAttempt attempt, boo
     {
         DepositRowDto[] rows = [.. plan.Rows];
         Queue<int> ready = new(Enumerable.Range(0, rows.Length).Where(at => rows[at].Status == RowStates.Ready));
-
-        // Repeating a list is harmless, but one without any row may have been misread.
-        if (ready.Count > 0 || (isStrict && rows is []))
-        {
-            DepositPlan.Errors.ThrowIfUnconfirmed(plan.Warnings, isConfirmed);
-        }
 
         attempt.IsList = true;
         string? clockWarning = null;
@@ -57,13 +49,8 @@ internal sealed class DepositSender(IBankControl bank, WriteAttempt attempt, boo
         string advice = $"Any ready rows above line {rows[0].Line} are deposited. {BookingCall.RepeatKeyed}";
         try
         {
-            return await BookingCall.SendAsync(attempt, BookAsync, advice, cancel);
-        }
-        catch (ApiException missing) when (missing.Status == 404 && _takesBatches)
-        {
-            // A bank before 0.6.0 lacks the route.
-            _takesBatches = false;
-            return await SendAsync(rows, cancel);
+            return (await BookingCall.SendAsync(
+                attempt, () => bank.DepositBatchAsync(new([.. rows.Select(BodyOf)]), cancel), advice, cancel)).Results;
         }
         catch (Exception error) when (error is ApiException or HttpRequestException)
         {
@@ -71,10 +58,6 @@ internal sealed class DepositSender(IBankControl bank, WriteAttempt attempt, boo
                 error is ApiException ? ExitCode.Failed : ExitCode.Unreachable,
                 $"the list stopped at line {rows[0].Line}: {error.Message}", error);
         }
-
-        async Task<BookingDto[]> BookAsync() => _takesBatches
-            ? (await bank.DepositBatchAsync(new([.. rows.Select(BodyOf)]), cancel)).Results
-            : [await bank.DepositAsync(BodyOf(rows[0]), cancel)];
     }
 
     // The check of the list has dealt with similar keys.

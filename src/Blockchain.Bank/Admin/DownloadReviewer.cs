@@ -6,7 +6,7 @@ using Blockchain.Host.Http;
 
 namespace Blockchain.Bank.Admin;
 
-/// <summary>Checks a download from the group's real bank for the treasurer's page, as <c>admin deposit --strict --sign
+/// <summary>Checks a download from the group's real bank for the treasurer's page, as <c>admin deposit --sign
 /// positive</c> would.</summary>
 internal static class DownloadReviewer
 {
@@ -29,10 +29,9 @@ internal static class DownloadReviewer
             ShortensMemos = body.ShortensMemos,
         };
 
-        // Keys that are numbered by line cannot be mistyped or shift. A strict check holds repeated rows all the same.
-        DepositListBody list = new(body.File, AllowSimilar: true) { Options = options, Strict = true };
-        DepositPlan plan = await DepositPlanner.CheckAsync(
-            service, list, body.Accepted, body.IsByHand ? null : KeyFamily, cancellationToken);
+        DepositListBody list = new(body.File) { Options = options, Accepted = body.Accepted };
+        DepositPlan plan =
+            await DepositPlanner.CheckAsync(service, list, body.IsByHand ? null : KeyFamily, cancellationToken);
         if (plan.List.Columns.Conflicts is [_, ..])
         {
             return new DownloadReview(PageFindings.OfConflicts(plan.List.Columns), [], [], $"{plan.Balances}");
@@ -48,11 +47,8 @@ internal static class DownloadReviewer
 
         ListFindings findings = PageFindings.Of(
             plan.Findings.Errors.Where(error => !unchosen.Contains(error.Line)),
-            [
-                .. plan.Findings.Warnings, .. plan.List.Warnings, .. plan.Findings.Doubts.Select(each => each.Message),
-                .. WarnOfFiltered(source),
-            ],
-            [.. plan.Holds.Select(doubt => doubt.Message), .. plan.Reversals, .. plan.Remarks],
+            [.. plan.Findings.Questions, .. plan.List.Questions, .. WarnOfFiltered(source)],
+            [.. plan.Holds.Concat(plan.Repeats).Select(hold => hold.Message), .. plan.Reversals, .. plan.Findings.Notes],
             plan.List.Notes, plan.List.Columns, locksOut: plan.Objection is not null);
         return new DownloadReview(findings, rows, DescribeLeftOut(plan, body.Outgoing), $"{plan.Balances}");
     }
@@ -60,7 +56,8 @@ internal static class DownloadReviewer
     private static DownloadRow[] DescribeRows(DepositPlan plan, ListSource source)
     {
         HashSet<int> invalid = [.. plan.Findings.Errors.Select(error => error.Line)];
-        HashSet<int> doubted = [.. plan.Holds.SelectMany(doubt => doubt.Rows)];
+        HashSet<int> held = [.. plan.Holds.Select(hold => hold.Line)];
+        HashSet<int> repeats = [.. plan.Repeats.Select(hold => hold.Line)];
         Dictionary<int, DepositRowDto> deposits = plan.Rows.ToDictionary(row => row.Line);
         IEnumerable<DownloadRow> rows =
         [
@@ -77,11 +74,11 @@ internal static class DownloadReviewer
                 return Unbooked(record, DownloadStates.NewPayer);
             }
 
-            bool canAccept = doubted.Contains(record.Line);
+            bool canAccept = held.Contains(record.Line);
             return !invalid.Contains(record.Line) && deposits.TryGetValue(record.Line, out DepositRowDto? deposit)
                 ? new(
                     record.Line, record.Id, record.Payer!, deposit.Status, deposit, Cells: null,
-                    canAccept && deposit.Status != RowStates.DepositedBefore)
+                    (canAccept && deposit.Status != RowStates.DepositedBefore) || repeats.Contains(record.Line))
                 : Unbooked(record, DownloadStates.Invalid) with { CanAccept = canAccept };
         }
 
@@ -97,12 +94,11 @@ internal static class DownloadReviewer
         ListHeader header = source.Header;
         int column = header.Named.FirstOrDefault(each => header.ReferenceTo(each) == outgoing, -1);
         HashSet<int> held = [.. plan.Rows.Where(row => row.Status == RowStates.Held).Select(row => row.Line)];
-        ILookup<int, ListDoubt> doubts = plan.Holds.SelectMany(doubt => doubt.Rows, (doubt, line) => (doubt, line))
-            .ToLookup(each => each.line, each => each.doubt);
+        ILookup<int, RowHold> holds = plan.Holds.ToLookup(hold => hold.Line);
 
-        // With a second doubt, the payment may be deposited already, and must then be given back.
+        // With a second hold, the payment may be deposited already, and must then be given back.
         HashSet<int?> settled =
-            [.. held.Where(line => doubts[line].Count() == 1).Select(line => doubts[line].First().Return)];
+            [.. held.Where(line => holds[line].Count() == 1).Select(line => holds[line].First().Return)];
 
         // Where debits have neither a sign nor a column of their own, only a filter tells them from credits.
         if (column >= 0 || source.All.Any(record => MemberCells.ValueOf(record[header.Amount]) < 0))

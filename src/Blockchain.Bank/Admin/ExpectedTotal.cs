@@ -29,7 +29,7 @@ internal sealed record ExpectedTotal(Money Amount)
             Invariant($"{label}:  {RowFilter.Count(amounts[status].Count())}  {amounts[status].Sum():0.00}");
     }
 
-    /// <param name="ready">The sum that would be booked. If it is 0, any total passes, so that a retry is safe.</param>
+    /// <param name="ready">The sum that would be booked.</param>
     /// <returns>A note for the result.</returns>
     /// <exception cref="ApiException">Booking would lead to another total.</exception>
     public string Check(Money current, decimal ready, params string[] details)
@@ -43,12 +43,9 @@ internal sealed record ExpectedTotal(Money Amount)
 
         string comparison = Invariant(
             $"{total:0.00}, which is {Math.Abs(excess):0.00} {(excess > 0 ? "more" : "less")} than {Option} {Amount}");
-        if (ready == 0)
-        {
-            return $"nothing is left to deposit, but the balances add up to {comparison}.";
-        }
-
-        string summary = $"nothing was deposited. The balances would add up to {comparison}:";
+        string summary = ready == 0
+            ? $"nothing is left to deposit, so do not book this again. But the balances add up to {comparison}:"
+            : $"nothing was deposited. The balances would add up to {comparison}:";
         throw OrderRunner.Conflict(
             "total-differs", string.Join("\n  ", [summary, $"balances now:  {current}", .. details]));
     }

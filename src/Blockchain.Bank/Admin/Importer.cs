@@ -25,7 +25,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
         new ImportBody(body.File) { Options = body.Options with { IsFromPage = true } }, acceptsWarnings: true,
         cancellationToken);
 
-    /// <summary>A strict dry run for the treasurer's page.</summary>
+    /// <summary>A dry run for the treasurer's page.</summary>
     public async Task<MemberReview> ReviewAsync(SheetBody body, CancellationToken cancellationToken)
     {
         MemberList list = Errors.Parse(() => MemberList.Parse(body.File, body.Options with { IsFromPage = true }));
@@ -41,7 +41,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
             : [];
         return new MemberReview(
             PageFindings.Of(
-                plan.Errors, adds ? list.Warnings.Concat(list.Doubts.Select(doubt => doubt.Message)) : [], [],
+                plan.Errors, adds ? list.Questions : [], [],
                 list.Notes.Concat(notes), list.Columns, locksOut: adds && before.Objections is not []),
             [.. plan.Members.Select(member => Describe(member, isDryRun: true))]);
     }
@@ -68,7 +68,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
             (Snapshot before, ImportPlan plan) = await PlanAsync(list, body.Options?.IsFromPage == true, cancel);
             Errors.ThrowIfAny(plan.Errors);
             PlannedMember[] added = [.. plan.Members.Where(member => member.Existing is null)];
-            string[] warnings = added.Length == 0 ? [] : [.. ListErrors.Lines(list.Warnings), .. before.Objections];
+            string[] warnings = added.Length == 0 ? [] : [.. ListErrors.Lines(list.Questions), .. before.Objections];
             string? folder = null;
             if (!body.DryRun)
             {
@@ -88,8 +88,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
                 list.Rows.Sum(row => row.Balance.Minor / 100m).ToString("0.00", CultureInfo.InvariantCulture),
                 [.. list.Notes, .. NoteMissingAllowances(list, added)], warnings, folder)
             {
-                Remarks = [.. list.Columns.RemarkLines, .. ListErrors.Lines(list.Doubts) ?? []],
-                Doubts = ListErrors.Lines(list.Doubts),
+                Remarks = list.Columns.RemarkLines,
                 Links = body.DryRun ? null : invitations.Links,
             };
         }

@@ -10,65 +10,87 @@ namespace Blockchain.Bank.Admin;
 /// <summary>The admin commands that take a CSV file, and their output.</summary>
 internal static class ListCommands
 {
+    private const string HoldAdvice =
+        "Remove a held row from the file if it is deposited already. If every held row is a further payment, add "
+            + $"{QuestionPolicy.SimilarOption}.";
+
     public static AdminAction Import(ListRequest request) => async (bank, cancel) =>
     {
-        (byte[] file, ListOptions? options) =
+        (byte[] file, ListOptions options) =
             await request.LoadAsync((content, chosen) => MemberList.Parse(content, chosen).Columns, cancel);
-        ImportBody body = new(file, request.IsDryRun, request.IsConfirmed) { Options = options };
+        ImportBody body =
+            new(file, request.IsDryRun, Confirm: request.OnQuestion == QuestionAction.Proceed) { Options = options };
         WriteAttempt attempt = request.Console.Attempt;
-        ImportDto result =
-            await ImportAsync(bank, request.ReviewsFirst ? body with { DryRun = true } : body, attempt, cancel);
-        await request.ReviewAsync(
-            result.Remarks, result.Doubts, result.Warnings, result.Rows.Select(row => row.Status), () => Table(result),
-            "import");
-        if (request.ReviewsFirst)
+        if (request.IsAttended)
         {
-            result = await ImportAsync(bank, body, attempt, cancel);
+            ImportDto plan = await ImportAsync(bank, body with { DryRun = true }, attempt, cancel);
+            body = body with { Confirm = await request.ConfirmAsync(plan.Warnings, Table(plan), "import") };
         }
 
+        ImportDto result = await ImportAsync(bank, body, attempt, cancel);
+        Array.ForEach(result.Remarks, request.Console.Notices.WriteLine);
         int open = result.Rows.Count(row => row.Managed);
-        return new(result with { Warnings = [.. result.Warnings, .. result.Doubts ?? []] },
+        return new(result,
         [
             .. Table(result),
             .. Messages(result.Notes, result.Warnings),
-            request.IsDryRun ? "dry run: nothing was imported"
+            request.IsDryRun ? DescribeDryRun("imported", result.Warnings, body.Confirm)
                 : open == 0 ? "no account is left to claim"
                 : $"{open} invitation{(open == 1 ? " is" : "s are")} in {result.Invitations}. Send each member their "
                     + "own, privately: whoever has it can claim the account. To run it in an unpacked archive, they "
                     + @"type ./ before it (on Windows, .\)."
                     + (result.Links is null ? null : $" Their links for a browser are in {result.Links}."),
-        ]);
+        ])
+        {
+            ExitCode = result.Warnings is [] || body.Confirm ? ExitCode.Done : ExitCode.Failed,
+        };
     };
 
     /// <summary>Has the bank check the whole list, then deposits its rows in batches.</summary>
     /// <param name="date">The value date of rows that have none.</param>
-    public static AdminAction Deposit(
-        ListRequest request, string? date, bool allowSimilar, bool isStrict, string? total) => async (bank, cancel) =>
+    public static AdminAction Deposit(ListRequest request, string? date, string? total) => async (bank, cancel) =>
     {
-        (byte[] file, ListOptions? options) = await request.LoadAsync(
+        (byte[] file, ListOptions options) = await request.LoadAsync(
             (content, chosen) => AmountList.Parse(content, ListLayout.Deposits, chosen, ListLedger.Empty).Columns,
             cancel);
-        DepositListBody body =
-            new(file, date, allowSimilar) { Options = options, Strict = isStrict, ExpectTotal = total };
+        DepositListBody body = new(file, date, request.Arguments.Has(QuestionPolicy.SimilarOption)) { Options = options };
         WriteAttempt attempt = request.Console.Attempt;
-        DepositListDto list = await ListRequest.SendAsync(
-            attempt, options is not null || total is not null, () => bank.CheckDepositsAsync(body, cancel), null,
-            cancel);
-        await request.ReviewAsync(
-            list.Remarks, list.Doubts, list.Warnings, list.Rows.Select(row => row.Status), () => Table(list),
-            "deposit");
-        if (!request.IsDryRun)
+        bool isConfirmed = request.OnQuestion == QuestionAction.Proceed;
+        if (request.IsAttended)
         {
-            list = await new DepositSender(bank, attempt, request.IsConfirmed, isStrict).SendAsync(list, cancel);
+            DepositListDto plan = await CheckAsync(body);
+            isConfirmed = await request.ConfirmAsync(plan.Warnings, Table(plan), "deposit");
+            body = body with { Accepted = await request.AcceptAsync(plan.Rows) };
         }
 
-        return new(list with { Warnings = [.. list.Warnings, .. list.Doubts ?? []] },
+        DepositListDto list = await CheckAsync(body with { ExpectTotal = total });
+        Array.ForEach(list.Remarks, request.Console.Notices.WriteLine);
+        string[] held = ListErrors.Held(list.Rows);
+        bool isComplete = held is [] && (list.Warnings is [] || isConfirmed);
+        if (!request.IsDryRun)
+        {
+            DepositPlan.Errors.ThrowIfUnconfirmed(list.Warnings, isConfirmed);
+            list = await new DepositSender(bank, attempt, isConfirmed).SendAsync(list, cancel);
+        }
+
+        return new(list,
         [
             .. list.Rows.Length == 0 ? ["no deposits"] : Table(list),
             .. Messages(list.Notes, list.Warnings),
-            .. request.IsDryRun ? ["dry run: nothing was deposited"] : (string[])[],
-        ]);
+            .. held is [] ? [] : held.Select(line => $"held: {line}").Append(HoldAdvice),
+            .. request.IsDryRun ? [DescribeDryRun("deposited", list.Warnings, isConfirmed)] : (string[])[],
+        ])
+        {
+            ExitCode = isComplete ? ExitCode.Done : ExitCode.Failed,
+        };
+
+        Task<DepositListDto> CheckAsync(DepositListBody asked) =>
+            BookingCall.SendAsync(attempt, () => bank.CheckDepositsAsync(asked, cancel), advice: null, cancel);
     };
+
+    private static string DescribeDryRun(string verb, string[] questions, bool isConfirmed) =>
+        $"dry run: nothing was {verb}"
+            + (questions is [] || isConfirmed ? null : ". Correct the list, or add --yes if it is right as it is read.");
 
     private static string[] Table(ImportDto result)
     {
@@ -105,9 +127,8 @@ internal static class ListCommands
     {
         try
         {
-            return await ListRequest.SendAsync(
-                attempt, body.Options is not null, () => bank.ImportAsync(body, cancel),
-                body.DryRun ? null : BookingCall.RepeatImport, cancel);
+            return await BookingCall.SendAsync(
+                attempt, () => bank.ImportAsync(body, cancel), body.DryRun ? null : BookingCall.RepeatImport, cancel);
         }
         catch (CliException error) when (error.InnerException is ApiException { Status: >= 500 })
         {

@@ -11,9 +11,9 @@ internal sealed class ListErrors(string nothing)
     public static string[] Lines(IEnumerable<(int Line, string Text)> messages) =>
         [.. Findings.Of(messages.OrderBy(message => message.Line)).Lines];
 
-    /// <summary>The same for doubts; null for none.</summary>
-    public static string[]? Lines(IEnumerable<ListDoubt> doubts) =>
-        Lines(doubts.Select(doubt => doubt.Message)) is [_, ..] lines ? lines : null;
+    /// <summary>The same for the reasons why rows are held.</summary>
+    public static string[] Held(IEnumerable<DepositRowDto> rows) =>
+        Lines(rows.Where(row => row.Reason is not null).Select(row => (row.Line, row.Reason!)));
 
     public T Parse<T>(Func<T> parse)
     {
@@ -36,13 +36,14 @@ internal sealed class ListErrors(string nothing)
         }
     }
 
-    /// <summary>The bank cannot take back what it books, so a warning needs confirmation.</summary>
-    public void ThrowIfUnconfirmed(string[] warnings, bool isConfirmed)
+    /// <summary>Refuses a list whose questions nobody has answered.</summary>
+    public void ThrowIfUnconfirmed(string[] questions, bool isConfirmed)
     {
-        if (warnings.Length > 0 && !isConfirmed)
+        if (questions.Length > 0 && !isConfirmed)
         {
             throw Refuse(
-                "confirmation-required", $"{nothing}. --yes books the list despite these warnings:", warnings);
+                "confirmation-required", $"{nothing}. Correct the list, or add --yes if it is right as it is read:",
+                questions);
         }
     }
 

@@ -1,4 +1,3 @@
-using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
@@ -7,44 +6,26 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Bank.Admin;
 
 /// <summary>The part of a command for a list that runs where the operator is: reading the file, and asking.</summary>
-internal sealed record ListRequest(
-    string File, ListOptions Options, bool IsDryRun, bool IsConfirmed, AdminConsole Console)
+internal sealed record ListRequest(string File, ListOptions Options, Arguments Arguments, AdminConsole Console)
 {
-    public QuestionAction OnDoubt { get; init; }
+    public bool IsDryRun => Arguments.Has("--dry-run");
 
-    /// <summary>Whether the plan must be reviewed before anything is booked.</summary>
-    public bool ReviewsFirst => OnDoubt != QuestionAction.Proceed || MayAsk;
+    /// <summary>What to do with a question about the whole list.</summary>
+    public QuestionAction OnQuestion => Console.ActionFor(Arguments, QuestionPolicy.YesOption);
 
-    private bool MayAsk => Console.CanAsk && !IsDryRun && !IsConfirmed;
-
-    /// <summary>Sends a request, and explains why an older bank refuses its options.</summary>
-    /// <inheritdoc cref="BookingCall.SendAsync" path="/param"/>
-    public static async Task<T> SendAsync<T>(
-        WriteAttempt attempt, bool hasOptions, Func<Task<T>> send, string? advice, CancellationToken cancel)
-    {
-        try
-        {
-            return await BookingCall.SendAsync(attempt, send, advice, cancel);
-        }
-        catch (ApiException error) when (error.Status == 400 && hasOptions)
-        {
-            throw TooOld(error);
-        }
-    }
-
-    public static CliException TooOld(ApiException error) => new(
-        ExitCode.Failed,
-        $"{error.Message.TrimEnd('.')}. The running bank may be too old for these options. Upgrade it.", error);
+    /// <summary>Whether a person decides on columns and held rows. With <c>--yes</c>, nobody is asked anything.
+    /// </summary>
+    public bool IsAttended => OnQuestion == QuestionAction.Ask;
 
     /// <summary>Reads the file, and asks about its conflicts.</summary>
-    /// <returns>The options are null if there are none, which a bank of any version accepts.</returns>
-    public async Task<(byte[] Content, ListOptions? Options)> LoadAsync(
+    public async Task<(byte[] Content, ListOptions Options)> LoadAsync(
         Func<byte[], ListOptions, UnusedColumns> read, CancellationToken cancel)
     {
         byte[] content;
         try
         {
-            content = await Task.Run(() => ListFile.Read(File), cancel).WaitAsync(cancel);
+            content = await Task.Run(() => ListText.ToUtf8(ListFile.Read(File), Arguments[ListSyntax.Encoding]), cancel)
+                .WaitAsync(cancel);
         }
         catch (InvalidDataException error)
         {
@@ -52,39 +33,43 @@ internal sealed record ListRequest(
         }
 
         ListOptions options = Options;
-        if (Console.Ask is { } ask && !IsConfirmed)
+        if (IsAttended)
         {
-            ListDialog dialog = new(Console.Notices.WriteLine, ask);
+            ListDialog dialog = new(Console.Notices.WriteLine, Console.Ask!);
             (options, _) = await dialog.ResolveAsync(options, chosen => read(content, chosen));
         }
 
-        return (content, options == ListOptions.None ? null : options);
+        return (content, options);
     }
 
-    /// <summary>Shows the remarks and doubts, and asks whether to book the rows that are ready.</summary>
-    /// <param name="warnings">They refuse the list whatever the answer, so with any there is no question.</param>
+    /// <summary>Asks the operator the questions about the whole list.</summary>
     /// <param name="plan">The rows as a table.</param>
-    /// <exception cref="CliException">The operator declines, or --strict refuses ambiguous input.</exception>
-    public async Task ReviewAsync(
-        string[]? remarks, string[]? doubts, string[] warnings, IEnumerable<string> states, Func<string[]> plan,
-        string verb)
+    /// <returns>Whether there were any, and they are now answered.</returns>
+    /// <exception cref="CliException">The operator declines.</exception>
+    public async Task<bool> ConfirmAsync(string[] questions, string[] plan, string verb)
     {
-        // The bank repeats its doubts among the remarks, for older callers.
-        remarks = Array.FindAll(remarks ?? [], line => doubts?.Contains(line) != true);
-        Array.ForEach(remarks, Console.Notices.WriteLine);
-        bool wouldBook = warnings is [] && states.Contains(RowStates.Ready);
-        if (doubts is [_, ..])
+        if (questions is [_, ..])
         {
-            await Console.SettleAsync(wouldBook ? OnDoubt : QuestionAction.Proceed, doubts, plan, verb);
+            await Console.RequireConsentAsync(plan, questions, verb);
         }
 
-        // A job that has a terminal is asked only about unused columns. A person is not asked twice.
-        bool hasQuestion = OnDoubt != QuestionAction.Ask
-            ? remarks.Any(line => line.StartsWith(UnusedColumns.Subject, StringComparison.Ordinal))
-            : remarks is [_, ..] && doubts is not [_, ..];
-        if (MayAsk && hasQuestion && wouldBook && !await Console.ConfirmAsync($"{verb} anyway?"))
+        return questions is [_, ..];
+    }
+
+    /// <summary>Asks the operator about each held row.</summary>
+    /// <returns>The lines to deposit all the same.</returns>
+    public async Task<int[]> AcceptAsync(DepositRowDto[] rows)
+    {
+        List<int> accepted = [];
+        foreach (DepositRowDto row in rows.Where(row => row.Reason is not null))
         {
-            throw new CliException(ExitCode.Failed, $"{File} was not confirmed; nothing was booked.");
+            await Console.Notices.WriteLineAsync($"line {row.Line}: {row.Reason}");
+            if (await Console.ConfirmAsync($"deposit {row.Amount} for {row.Name} anyway?"))
+            {
+                accepted.Add(row.Line);
+            }
         }
+
+        return [.. accepted];
     }
 }

@@ -19,13 +19,11 @@ internal static class PageFindings
         IEnumerable<(int Line, string Text)> errors, IEnumerable<(int Line, string Text)> warnings,
         IEnumerable<(int Line, string Text)> notes, IEnumerable<string> general, UnusedColumns columns, bool locksOut)
     {
-        // A command asks about these at a terminal.
-        IEnumerable<(int, string)> unused = columns.Remarks
-            .Select(remark => (0, $"{remark.Text}. Under Columns, choose \"Only\" or \"Does not matter\" for it."));
-        IEnumerable<(int, string)> whole = general.Select(text => (0, text));
+        IEnumerable<string> unused = columns.Remarks
+            .Select(remark => $"{remark.Text}. Under Columns, choose \"Only\" or \"Does not matter\" for it.");
+        IEnumerable<(int, string)> whole = unused.Concat(general).Select(text => (0, text));
         return new ListFindings(
-            [], Sort(locksOut ? errors.Append((0, LocksOut)) : errors), Sort(warnings.Concat(unused)),
-            Sort(notes.Concat(whole)));
+            [], Sort(locksOut ? errors.Append((0, LocksOut)) : errors), Sort(warnings), Sort(notes.Concat(whole)));
     }
 
     private static LineText[] Sort(IEnumerable<(int Line, string Text)> messages) =>

@@ -81,7 +81,7 @@ internal sealed class MemberRoutes(AdminLink link, TreasurerLog log)
     public Task<OrderAnswer> CloseAsync(CloseRequest request, CancellationToken cancellationToken) => link.RunAsync(
         async bank =>
         {
-            CloseBody body = new(request.Account);
+            CloseBody body = new(request.Account) { Strict = false };
             BookingDto plan = await bank.Admin.CloseAsync(body with { DryRun = true }, bank.Stopping);
             string[] doubts = CloseCommand.ConsequencesOf(plan);
             if (plan.Closed || request.Reviewed is null || doubts.Except(request.Reviewed).Any())

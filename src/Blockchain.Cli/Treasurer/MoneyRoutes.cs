@@ -22,7 +22,12 @@ internal sealed class MoneyRoutes(AdminLink link, DownloadMemory memory, Treasur
     public Task<OrderAnswer> DepositAsync(DepositOrder order, CancellationToken cancellationToken) => link.RunAsync(
         async bank =>
         {
-            DepositBody body = new(order.Account, order.Amount, order.Memo, $"page-{order.Id:N}") { Date = order.Date };
+            // The page asks about a twin itself, in its own words.
+            DepositBody body = new(order.Account, order.Amount, order.Memo, $"page-{order.Id:N}")
+            {
+                Date = order.Date,
+                AllowSimilar = true,
+            };
             BookingDto plan = await bank.Admin.DepositAsync(body with { DryRun = true }, bank.Stopping);
             string[] doubts = plan.Block is null ? await FindTwinAsync(bank, plan.Name, body) : [];
             if (plan.Block is not null || order.Reviewed is null || doubts.Except(order.Reviewed).Any())
@@ -45,7 +50,7 @@ internal sealed class MoneyRoutes(AdminLink link, DownloadMemory memory, Treasur
         return amount;
     }
 
-    /// <summary>A deposit is compared with earlier ones only as the row of a list.</summary>
+    /// <summary>Compares a deposit with earlier ones, as the row of a list.</summary>
     /// <param name="deposit">The bank has found its fields valid.</param>
     private static async Task<string[]> FindTwinAsync(BankCall bank, string account, DepositBody deposit)
     {

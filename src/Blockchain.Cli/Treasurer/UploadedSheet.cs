@@ -56,7 +56,7 @@ internal sealed class UploadedSheet
 
         try
         {
-            return read(ListText.Decode(file).Text);
+            return read(ListText.Decode(file));
         }
         catch (InvalidDataException error)
         {

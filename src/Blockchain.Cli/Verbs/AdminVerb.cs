@@ -73,8 +73,12 @@ internal static class AdminVerb
                 LedgerFolder folder = new(DataFolders.Find(context.Settings.Read(data)).Bank);
                 bool asJson = context.Settings.Read(json);
                 context.Settings.ThrowIfFaulty();
-                AdminConsole console =
-                    OpenConsole(context.Stopping) with { IsScripted = asJson, Attempt = context.Attempt };
+                AdminConsole console = OpenConsole(context.Stopping) with
+                {
+                    IsScripted = asJson,
+                    Attempt = context.Attempt,
+                    Folder = folder,
+                };
                 AdminAction action = command.Parse(context.Parsed.GetValue(words) ?? [], console);
                 AdminReply reply = await RunningBank.CallAsync(
                     folder, (bank, _) => action(bank, context.Stopping),
@@ -82,6 +86,7 @@ internal static class AdminVerb
                     command.Timeout);
                 context.Output.WriteLine(
                     asJson ? JsonOf(reply, context.Attempt) : string.Join(Environment.NewLine, reply.Lines));
+                reply.OnReported?.Invoke();
                 return reply.ExitCode;
             }).Writes(_ => command.Effect != AdminEffect.ReadOnly);
     }

@@ -5,6 +5,7 @@ using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Bytes;
 using Blockchain.Host;
+using Blockchain.Host.Csv;
 using Blockchain.Host.Terminal;
 using Blockchain.Lab.Exams;
 using Blockchain.Lab.Programs;
@@ -153,7 +154,7 @@ internal static class LabGradeVerb
         try
         {
             ExportedGradebook sheet =
-                new(LabPlanFile.ReadText(path, LabSettings.Report), column, all, levels.Sum(level => level.Points));
+                new(ListText.Decode(ListFile.Read(path)), column, all, levels.Sum(level => level.Points));
             Console.Out.WriteLine($"{string.Join('\n', sheet.Describe().Select(line => Characters.Plain(line)))}\n");
             return sheet;
         }
@@ -168,7 +169,7 @@ internal static class LabGradeVerb
     {
         try
         {
-            Dictionary<string, PlanRow> rows = LabPlanFile.Read(plan, download.Labels, LabSettings.Report);
+            Dictionary<string, PlanRow> rows = LabPlanFile.Read(plan, download.Labels);
             download.Follow(rows);
             Submission[] all = Survey(download, cancel);
 

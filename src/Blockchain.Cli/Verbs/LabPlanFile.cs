@@ -38,9 +38,9 @@ internal static partial class LabPlanFile
     /// <summary>Reads exactly one row for each submission.</summary>
     /// <param name="labels">The submissions of the download.</param>
     /// <exception cref="InvalidDataException">The file is unusable, or does not match the download.</exception>
-    public static Dictionary<string, PlanRow> Read(string path, IReadOnlyList<string> labels, Action<string> warn)
+    public static Dictionary<string, PlanRow> Read(string path, IReadOnlyList<string> labels)
     {
-        string text = ReadText(path, warn);
+        string text = ListText.Decode(ListFile.Read(path));
         ListHeader header = HeaderSearch.Find(text, Layout);
         Dictionary<string, PlanRow> rows = [];
         foreach (CsvRecord record in CsvRecords.Read(text, header.Delimiter)
@@ -61,18 +61,6 @@ internal static partial class LabPlanFile
         }
 
         return rows.Values.All(row => row.IsSkipped) ? throw new InvalidDataException("every row is skipped.") : rows;
-    }
-
-    /// <summary>Decodes a file that a spreadsheet may have saved.</summary>
-    public static string ReadText(string path, Action<string> warn)
-    {
-        (string text, bool isAssumed) = ListText.Decode(ListFile.Read(path));
-        if (isAssumed)
-        {
-            warn($"{path} is not UTF-8, so it is read as {ListText.Assumed}. Check the names.");
-        }
-
-        return text;
     }
 
     private static PlanRow ReadRow(ListHeader header, CsvRecord record)

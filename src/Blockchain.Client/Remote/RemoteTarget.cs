@@ -73,7 +73,6 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         Command command, string source, WriteAttempt attempt, CancellationToken cancellation)
     {
         Command.Pay? pay = command as Command.Pay;
-        bool asJson = json || command is Command.CollectOwed { IsProbe: true };
 
         Uri address = Find() ?? throw new ClientGoneException();
         using DeferredBodyHandler handler = new(address, attempt.Begin);
@@ -82,7 +81,7 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         {
             using HttpResponseMessage response = await AwaitResponseAsync(
                 api.RunAsync(
-                    new(source, asJson, pay?.Content, command.Attendance) { IsScripted = command.IsScripted },
+                    new(source, json, pay?.Content, command.Attendance) { IsScripted = command.IsScripted },
                     cancellation));
             if (response.StatusCode != HttpStatusCode.OK)
             {

@@ -5,7 +5,7 @@ namespace Blockchain.Host.Http;
 /// <summary>A list of members to import. Unknown members are refused, so that a misspelled <c>dryRun</c> imports
 /// nothing.</summary>
 /// <param name="File">The bytes of a CSV file; base64 in JSON.</param>
-/// <param name="Confirm">Whether to go ahead despite warnings.</param>
+/// <param name="Confirm">Whether to go ahead despite questions about the list.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record ImportBody(byte[] File, bool DryRun = false, bool Confirm = false)
 {
@@ -17,17 +17,13 @@ public sealed record ImportBody(byte[] File, bool DryRun = false, bool Confirm =
 /// <summary>The plan or the result of an import.</summary>
 /// <param name="Total">The sum of the opening balances of all rows.</param>
 /// <param name="Notes">Which parts of the file were ignored.</param>
-/// <param name="Warnings">What needs confirmation.</param>
+/// <param name="Warnings">The questions about the whole list, which need confirmation.</param>
 /// <param name="Invitations">The folder that holds the invitations, on the bank's machine; null in a dry run.</param>
 public sealed record ImportDto(
     bool DryRun, ImportRowDto[] Rows, string Total, string[] Notes, string[] Warnings, string? Invitations)
 {
-    /// <summary>Lines about unused columns that divide the rows into groups; null from a bank before 0.6.0.</summary>
-    public string[]? Remarks { get; init; }
-
-    /// <summary>Warnings that need no confirmation; null if there are none.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string[]? Doubts { get; init; }
+    /// <summary>Lines about unused columns that divide the rows into groups.</summary>
+    public string[] Remarks { get; init; } = [];
 
     /// <summary>The folder that holds the invitations as links for browsers; null if none were written.</summary>
     public string? Links { get; init; }
@@ -44,7 +40,7 @@ public sealed record ImportRowDto(
 /// <summary>A list of deposits to check.</summary>
 /// <param name="File">The bytes of a CSV file; base64 in JSON.</param>
 /// <param name="Date">The value date of rows that have none.</param>
-/// <param name="AllowSimilar">Whether keys that resemble others are meant as new keys.</param>
+/// <param name="AllowSimilar">Whether rows and keys that resemble earlier ones are meant as new.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record DepositListBody(byte[] File, string? Date = null, bool AllowSimilar = false)
 {
@@ -52,10 +48,13 @@ public sealed record DepositListBody(byte[] File, string? Date = null, bool Allo
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ListOptions? Options { get; init; }
 
-    /// <summary>Whether to hold a row that may be deposited already, or that the list takes back.
-    /// It is omitted when false, because a bank before 0.7.0 refuses it.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool Strict { get; init; }
+    /// <summary>Whether to hold a row that resembles an earlier deposit; true if omitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Strict { get; init; }
+
+    /// <summary>The lines to deposit although they would be held, or resemble those of another list.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int[]? Accepted { get; init; }
 
     /// <summary>What all balances must add up to afterward; omitted for no check. A bank before 0.9.0 refuses it.
     /// </summary>
@@ -66,18 +65,19 @@ public sealed record DepositListBody(byte[] File, string? Date = null, bool Allo
 /// <summary>A list of deposits that has no errors; the members are those of <see cref="ImportDto"/>.</summary>
 public sealed record DepositListDto(bool DryRun, DepositRowDto[] Rows, string Total, string[] Notes, string[] Warnings)
 {
-    /// <summary>Lines about unused columns that divide the rows into groups; null from a bank before 0.6.0.</summary>
-    public string[]? Remarks { get; init; }
-
-    /// <summary>Warnings that need no confirmation; null if there are none.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string[]? Doubts { get; init; }
+    /// <summary>Lines about unused columns that divide the rows into groups.</summary>
+    public string[] Remarks { get; init; } = [];
 }
 
 /// <summary>One deposit of a list.</summary>
 /// <param name="Status">READY in a dry run, SUCCESS, DEPOSITED_BEFORE or HELD.</param>
 public sealed record DepositRowDto(
-    int Line, int Id, string Name, string Amount, string Key, string Memo, string? Date, string Status, long? Block);
+    int Line, int Id, string Name, string Amount, string Key, string Memo, string? Date, string Status, long? Block)
+{
+    /// <summary>Why it is held; omitted for any other status.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Reason { get; init; }
+}
 
 /// <summary>Deposits to book in order.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]

@@ -1,4 +1,3 @@
-using System.Text;
 using Blockchain.Core;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
@@ -11,11 +10,11 @@ namespace Blockchain.Host.Csv;
 /// <param name="Notes">Which parts of the file are ignored.</param>
 public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<string> Notes)
 {
-    /// <summary>Why the list may be incomplete.</summary>
-    public IReadOnlyList<(int Line, string Text)> Warnings { get; private init; } = [];
+    /// <summary>The questions about the whole list, such as why it may be incomplete.</summary>
+    public IReadOnlyList<(int Line, string Text)> Questions { get; private init; } = [];
 
-    /// <summary>The doubts that are not those of a <see cref="ListRow"/>.</summary>
-    internal IReadOnlyList<ListDoubt> Doubts { get; private init; } = [];
+    /// <summary>The payments that another row may take back.</summary>
+    internal IReadOnlyList<RowHold> Returned { get; private init; } = [];
 
     /// <summary>Its conflicts are also among the rows, as errors of the heading row.</summary>
     internal UnusedColumns Columns { get; private init; } = new();
@@ -28,18 +27,17 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
 
     /// <summary>Reads a file.</summary>
     /// <exception cref="InvalidDataException">The file as a whole is unusable; the message says why.</exception>
-    public static AmountList Parse(ReadOnlySpan<byte> content, ListLayout layout) =>
+    public static AmountList Parse(byte[] content, ListLayout layout) =>
         Parse(content, layout, ListOptions.None, ListLedger.Empty);
 
     internal static AmountList Parse(
-        ReadOnlySpan<byte> content, ListLayout layout, ListOptions options, ListLedger ledger,
-        bool allowSimilar = false)
+        byte[] content, ListLayout layout, ListOptions options, ListLedger ledger, bool allowSimilar = false)
     {
-        (string text, bool isAssumed) = ListText.Decode(content);
+        string text = ListText.Decode(content);
         ListHeader header = HeaderSearch.Find(text, layout, options);
         (List<CsvRecord> titles, List<CsvRecord> all, List<CsvRecord> totals) = Split(text, header);
         RequireHeadings(header, titles, ledger);
-        RowReader reader = new(header, isAssumed, ledger, all);
+        RowReader reader = new(header, ledger, all);
         (List<CsvRecord> kept, List<CsvRecord> declined) = ChosenPayers.Filter(header, reader, all);
         List<CsvRecord> opposite = RowFilter.Opposite(header, all);
         bool checksTotals = kept.Count + opposite.Count >= all.Count;
@@ -47,15 +45,17 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         ILookup<bool, CsvRecord> byIsBlank = byIsSkipped[true].ToLookup(row => row[header.Amount].Trim() == "");
         ILookup<bool, CsvRecord> byIsMisplaced = titles.ToLookup(title => reader.CountTransferLines(title) > 0);
         List<CsvRecord> transfers = [.. byIsSkipped[false]];
-        UnusedColumns columns = UnusedColumns.Of(header, transfers);
+        bool hasDebits = opposite.Count > 0 || all.Exists(row => MemberCells.ValueOf(row[header.Amount]) < 0);
+        UnusedColumns columns = UnusedColumns.Of(header, transfers, hasDebits);
         EqualRows equal = new(header, reader, all, kept, ledger);
         List<ListRow> rows = transfers.ConvertAll(reader.Read).ConvertAll(row => equal.Mark(reader.Review(row)));
         ListRow[] damagedTotals = [.. CheckTotalsAreIntact(header, reader, ledger, totals)];
-        (ListRow[] wrongTotals, ListDoubt[] doubtfulTotals) = damagedTotals is [] && checksTotals
+        (ListRow[] wrongTotals, (int, string)[] oddTotals) = damagedTotals is [] && checksTotals
             ? TotalRows.Check(header, totals, rows, opposite)
             : (damagedTotals, []);
         bool areTotalsPlain = !totals.Exists(total => TotalRows.MayBePayment(header, total, transfers));
         var returns = ReturnedRows.Find(header, reader, ledger, transfers, opposite);
+        var unmatched = RowFilter.FindUnmatched(header, all);
         ListRow[] results =
         [
             .. byIsMisplaced[true].Select(title =>
@@ -73,43 +73,30 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             header is { IsInferred: true, IsInFile: true } ? $"line {header.Line} is read as the headings." : null,
             header.DescribeIgnored(),
             RowFilter.Note("lines read as totals, and not paid", totals),
-            .. areTotalsPlain ? Findings.Of(doubtfulTotals.Select(total => total.Message)).Lines : [],
+            .. areTotalsPlain ? Findings.Of(oddTotals).Lines : [],
             RowFilter.Describe(header, all, kept, skipsTotals: totals.Count > 0 && !checksTotals),
             RowFilter.Note("skipped lines whose amount is zero", byIsBlank[false]),
-            equal.Note, returns.Note,
-            isAssumed ? NoteEncoding(header, transfers) : null,
+            equal.Note, returns.Note, .. unmatched.Notes,
         ];
-        var unmatched = RowFilter.FindUnmatched(header, all);
         return new([.. results.OrderBy(row => row.Line)], [.. notes.OfType<string>()])
         {
             Columns = columns,
             Source = new ListSource(header, reader, all, transfers, declined, totals),
             LeftOut = RowFilter.SumLeftOut(header, all),
-            Doubts = all.Count == 0 ? CheckEmpty(header, titles, ledger) :
+            Returned = returns.Holds,
+            Questions = all.Count == 0 ? CheckEmpty(header, titles, ledger) :
             [
-                .. areTotalsPlain ? [] : doubtfulTotals, .. unmatched.Doubts, .. FindMoved(header, all, ledger),
-                .. returns.Doubts,
-            ],
-            Warnings = all.Count == 0 ? [] :
-            [
-                .. FindGaps(header, all, totals), .. FindRowWarnings(rows, [.. byIsBlank[true]]),
-                .. unmatched.Warnings, .. equal.Warnings,
-
-                // Scripts rely on 'pay' only noting such a column.
+                .. areTotalsPlain ? [] : oddTotals, .. unmatched.Questions, .. FindMoved(header, all, ledger),
+                .. FindGaps(header, all, totals), .. FindRowQuestions(rows, [.. byIsBlank[true]]),
+                // A deposit's memo and date identify it in later lists.
                 .. layout == ListLayout.Deposits ? UnusedColumns.FindMisnamed(header, transfers) : [],
             ],
         };
     }
 
-    private static IEnumerable<ListDoubt> FindMoved(ListHeader header, List<CsvRecord> rows, ListLedger ledger) =>
+    private static IEnumerable<(int, string)> FindMoved(ListHeader header, List<CsvRecord> rows, ListLedger ledger) =>
         UnusedColumns.FindMoved(header, (column, chosen) => rows.Select(row => row[column].Trim())
             .Any(cell => chosen == header.Party ? ledger.NameOf(cell) is not null : cell.Length > 0));
-
-    // A memo that depends on the encoding has a warning of its own.
-    private static string? NoteEncoding(ListHeader header, List<CsvRecord> transfers) =>
-        transfers.TrueForAll(record => Ascii.IsValid(record[header.Memo]))
-            ? $"the file is not UTF-8, and was read as {ListText.Assumed}."
-            : null;
 
     // Choosing columns by the cells of the first transfer would leave that one out.
     private static void RequireHeadings(ListHeader header, List<CsvRecord> titles, ListLedger ledger)
@@ -134,7 +121,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
 
     // If the position of the amounts holds text, the last row is taken for the headings, and the others for titles.
     // That is certain only if they look like transfers. An empty statement can have a year or a balance there.
-    private static ListDoubt[] CheckEmpty(ListHeader header, List<CsvRecord> titles, ListLedger ledger)
+    private static (int, string)[] CheckEmpty(ListHeader header, List<CsvRecord> titles, ListLedger ledger)
     {
         if (header is not { IsInferred: true, IsInFile: true }
             || ListHeader.Fold(header.Record[header.Amount]) == header.Layout.Amount)
@@ -151,7 +138,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             throw new InvalidDataException(message);
         }
 
-        return endsInAmount || hasTransfer ? [new ListDoubt(header.Line, message)] : [];
+        return endsInAmount || hasTransfer ? [(header.Line, message)] : [];
 
         static bool HasAmount(CsvRecord record) => record.Cells.Any(HeaderSearch.IsAmount);
 
@@ -204,8 +191,8 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         where error is not null
         select new ListRow(total.Line, null, error);
 
-    // One warning of each kind, because one for each row would bury the others.
-    private static IEnumerable<(int Line, string Text)> FindRowWarnings(List<ListRow> rows, CsvRecord[] blank)
+    // One question of each kind, because one for each row would bury the others.
+    private static IEnumerable<(int Line, string Text)> FindRowQuestions(List<ListRow> rows, CsvRecord[] blank)
     {
         if (blank is [var first, .. var more])
         {

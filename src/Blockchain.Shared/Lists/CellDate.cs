@@ -60,6 +60,11 @@ public static partial class CellDate
         return date is null ? Explain(text, day, style) : null;
     }
 
+    /// <summary>Whether some text is a date, even one with several readings.</summary>
+    internal static bool IsDate(string text) =>
+        (Parse(text, new DateStyle(Order: null, IsDayFirst: true), out DateOnly? date) is null && date is not null)
+            || ShortYear().IsMatch(DayOf(text));
+
     /// <summary>Returns an error message unless the value of <c>--date-order</c> is valid or absent.</summary>
     internal static string? CheckOrder(string? order) =>
         order is null || Orders.ContainsKey(order) ? null : $"{ListSyntax.DateOrder} takes dmy, mdy or ymd.";

@@ -2,12 +2,11 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Host.Csv;
 
-/// <summary>Looks for clear evidence that an unused column changes what the rows mean.</summary>
+/// <summary>Looks for evidence that an unused column changes what the rows mean.</summary>
 internal sealed class ColumnEvidence
 {
     private const Sense Sides = Sense.Outgoing | Sense.Incoming;
     private const Sense Debit = Sense.Outgoing | Sense.Unmistakable;
-    private const Sense Incomplete = Sense.Failed | Sense.Unsettled;
     private readonly ListColumn _column;
     private readonly ListHeader _header;
     private readonly Topic _topic;
@@ -21,14 +20,18 @@ internal sealed class ColumnEvidence
         _senses = [.. _values.Select(ColumnWords.Of).Distinct()];
     }
 
-    /// <summary>Whether a value would be evidence under another heading.</summary>
-    public bool IsDoubtful => (IsDeposit || IsImport || _values.Length > 1)
-        && (Any(Debit) || Any(Sense.Doubtful) || (Any(Sense.Outgoing) && MayBePair)
-            || (!IsImport && (Any(Sense.Failed) || Any(Sense.Unsettled))));
+    /// <summary>Whether it has the word for a debit, which may only be a kind of card.</summary>
+    public bool MentionsDebit => (IsDeposit || IsImport) && Any(Debit);
 
-    // Without a heading, the values are all the evidence that there is.
-    private bool MayBePair =>
-        !_header.IsInFile || _column.Heading.Length == 0 || ColumnWords.HasPair(ColumnWords.Split(_column.Heading));
+    /// <summary>Whether it has the dates of deposits, which are then not compared with earlier ones.</summary>
+    public bool HasUnreadDates => IsDeposit && _header.Date < 0 && AreMost(CellDate.IsDate);
+
+    /// <summary>Whether it sorts deposits into a few kinds, by words or one-character codes. Where no amount has a
+    /// sign, those may be the directions, in any language.</summary>
+    public bool MayBeDirections => IsDeposit
+        && _column.Values.Take(UnusedColumns.MaxChoices + 1).Count() is > 1 and <= UnusedColumns.MaxChoices and var kinds
+        && (kinds <= UnusedColumns.MaxGroups || 2 * kinds <= _column.Records.Count)
+        && _values.Any(value => value.Length == 1 || !value.Any(char.IsAsciiDigit));
 
     private bool IsDeposit => _header.Layout == ListLayout.Deposits;
 
@@ -42,7 +45,7 @@ internal sealed class ColumnEvidence
             return null;
         }
 
-        if (HasBothSides() || HasKnownPair() || RepeatsAmountWithSigns() || AlternatesWithCredits())
+        if (HasBothSides() || RepeatsAmountWithSigns() || AlternatesWithCredits())
         {
             return "shows rows that go in opposite directions";
         }
@@ -107,10 +110,6 @@ internal sealed class ColumnEvidence
         ? Any(Sense.Unmistakable) || !_values.Any(value => value is [var only] && char.IsLetter(only))
         : Any(Debit));
 
-    // Earlier releases stopped pairs such as Af/Bij only in deposits.
-    private bool HasKnownPair() =>
-        _values.Length == 2 && MayBePair && ColumnWords.HasPair(_values) && (IsDeposit || All(Sides));
-
     // Among other kinds of payment, "debit" may be a card.
     private bool HoldsDirections() => _topic switch
     {
@@ -161,19 +160,9 @@ internal sealed class ColumnEvidence
     }
 
     // A member's status says nothing about the balance, and payments that are pending or all failed are yet to be paid.
-    private bool HasFailures()
-    {
-        if (IsImport || _topic != Topic.Status)
-        {
-            return false;
-        }
-
-        return IsDeposit
-            ? Any(Sense.Failed)
-                || (Any(Sense.Unsettled) && _values.Length > 1 && (Any(Sense.Completed) || All(Incomplete)))
-            : Any(Sense.Failed) && !All(Sense.Unsettled)
-                && _column.Values.Any(value => !ColumnWords.Of(value).HasFlag(Sense.Failed));
-    }
+    private bool HasFailures() => !IsImport && (_senses.Contains(Sense.Failed) || (IsDeposit
+        ? Any(Sense.Failed) || (Any(Sense.Unsettled) && _values.Length > 1)
+        : _topic == Topic.Status && Any(Sense.Failed) && !All(Sense.Unsettled)));
 
     private bool HasUnit()
     {

@@ -30,19 +30,14 @@ internal enum Sense
     None = 0,
     Outgoing = 1 << 0,
     Incoming = 1 << 1,
-    Completed = 1 << 2,
-    Failed = 1 << 3,
-    Unsettled = 1 << 4,
+    Failed = 1 << 2,
+    Unsettled = 1 << 3,
 
     /// <summary>The value needs no heading to be understood.</summary>
-    Unmistakable = 1 << 5,
-
-    /// <summary>The value deserves a remark, but is never evidence by itself.</summary>
-    Doubtful = 1 << 6,
+    Unmistakable = 1 << 4,
 }
 
-/// <summary>The closed lists of headings and values that can make an unused column a conflict. An addition refuses
-/// lists that an earlier release booked. None is needed: a remark shows any column that divides the rows.</summary>
+/// <summary>The headings and values that show an unused column to matter.</summary>
 internal static partial class ColumnWords
 {
     private static readonly (Topic Topic, string Headings)[] HeadingTable =
@@ -60,8 +55,7 @@ internal static partial class ColumnWords
 
     private static readonly string[][] Pairs =
     [
-        .. ("debit credit,débit crédit,debet credit,debet kredit,debito credito,débito crédito,dr cr,db cr,d c,d k,"
-            + "soll haben,s h,af bij,dare avere,debe haber,out in,outgoing incoming,withdrawal deposit,- +")
+        .. "debit credit,débit crédit,dr cr,db cr,d c,soll haben,s h,out in,outgoing incoming,withdrawal deposit,- +"
             .Split(',').Select(pair => pair.Split(' ')),
     ];
 
@@ -71,13 +65,10 @@ internal static partial class ColumnWords
         (Sense.Outgoing | Sense.Unmistakable, "debit débit dbit soll outgoing outflow withdrawal"),
         (Sense.Incoming | Sense.Unmistakable, "credit crédit crdt haben incoming inflow deposit"),
         (Sense.Outgoing, "debits dr db d s out sent expense payable -"),
-        (Sense.Incoming, "credits cr c h in income receivable +"),
-        (Sense.Incoming | Sense.Completed, "received"),
-        (Sense.Completed, "completed complete paid success successful succeeded settled booked cleared posted"),
-        (Sense.Doubtful, "af debet debito débito dare debe"),
-        (Sense.Failed, "denied declined rejected canceled cancelled reversed void"),
+        (Sense.Incoming, "credits cr c h in income receivable received +"),
+        (Sense.Failed, "denied declined rejected canceled cancelled reversed void refunded returned"),
         (Sense.Failed | Sense.Unsettled, "failed"),
-        (Sense.Unsettled, "pending refunded returned"),
+        (Sense.Unsettled, "pending"),
     ];
 
     private static readonly Dictionary<string, Topic> Topics = HeadingTable
@@ -93,10 +84,6 @@ internal static partial class ColumnWords
 
     /// <summary>Disregards case and punctuation.</summary>
     public static Topic TopicOf(string heading) => Topics.GetValueOrDefault(string.Join(' ', Split(heading)));
-
-    /// <summary>Whether some words include both sides of a known pair.</summary>
-    public static bool HasPair(IEnumerable<string> words) =>
-        Array.Exists(Pairs, pair => !pair.Except(words, StringComparer.OrdinalIgnoreCase).Any());
 
     public static string[] Split(string heading) => [.. Word().Matches(heading).Select(word => word.Value)];
 

@@ -3,7 +3,7 @@ namespace Blockchain.Host.Csv;
 /// <summary>Notices a file that may have lost its end in a download, a pipe or a paste.</summary>
 internal static class CutRow
 {
-    /// <summary>A warning if the last row has no line ending and is shorter than every other row suggests.</summary>
+    /// <summary>A question if the last row has no line ending and is shorter than every other row suggests.</summary>
     /// <param name="records">The data rows; at least one.</param>
     public static string? Check(ListHeader header, List<CsvRecord> records)
     {

@@ -93,6 +93,10 @@ internal static class DerivedKeys
         }
     }
 
+    /// <summary>Whether a key has the form of those that a list derives for an account.</summary>
+    public static bool IsFor(string key, string account) => key.Split(':') is [_, .., var name, var number]
+        && (name == account || name == $"-{account}") && ListLedger.IsNumber(number);
+
     /// <summary>The day, in UTC, on which a transfer or deposit was made.</summary>
     public static DateOnly DateOf(Transfer transfer) =>
         DateOnly.FromDateTime(DateTime.UnixEpoch).AddDays((int)Math.Clamp(transfer.UnixMs / DayMs, 0, MaxDays));

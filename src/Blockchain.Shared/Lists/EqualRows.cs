@@ -56,12 +56,10 @@ internal sealed class EqualRows
     public string? Note => RowFilter.Note(
         "equal rows may show each other's status, but each is booked once; see lines", _interchangeable);
 
-    public IEnumerable<(int Line, string Text)> Warnings => _uncertain.Take(1).Select(first => (
-        first.Key,
-        $"the booking of {DerivedKeys.DayOf(first.Value.Booked)} ({first.Value.Booked.PaymentKey}) may be this row or "
-            + $"line {first.Value.Other}, which is left out and has the same account, amount and memo. If this row is "
-            + $"new, book it from a file of its own, with another {_terms.Prefix}."
-            + RowFilter.Note(" The same applies to lines", _uncertain.Keys.Skip(1))));
-
-    public ListRow Mark(ListRow row) => _uncertain.ContainsKey(row.Line) ? row with { IsUncertain = true } : row;
+    public ListRow Mark(ListRow row) => !_uncertain.TryGetValue(row.Line, out var twin) ? row : row with
+    {
+        Uncertainty = $"the booking of {DerivedKeys.DayOf(twin.Booked)} ({twin.Booked.PaymentKey}) may be this row or "
+            + $"line {twin.Other}, which is left out and has the same account, amount and memo. If this row is new, "
+            + $"book it from a file of its own, with another {_terms.Prefix}.",
+    };
 }

@@ -1,3 +1,4 @@
+using Blockchain.Core.Ledger;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Host.Csv;
@@ -5,6 +6,9 @@ namespace Blockchain.Host.Csv;
 /// <summary>What the file and the ledger say about one row, apart from the other rows.</summary>
 internal readonly record struct RowFacts(int Line, string Key)
 {
+    /// <summary>Its account and amount.</summary>
+    public (int From, int To, Money Amount) Terms { get; init; }
+
     /// <summary>Why the row names a wrong account. It applies even to a row that the ledger already has.</summary>
     public string? AccountError { get; init; }
 
@@ -13,14 +17,12 @@ internal readonly record struct RowFacts(int Line, string Key)
 
     public string? Error { get; init; }
 
-    public string? Warning { get; init; }
+    public string? Question { get; init; }
 
-    public string? Doubt { get; init; }
+    public string? Note { get; init; }
 
-    /// <summary>Says which key in the ledger this one resembles.</summary>
-    public string? KeyWarning { get; init; }
-
-    public string? AccountWarning { get; init; }
+    /// <summary>Says which key in the ledger this one resembles, although that booked something else.</summary>
+    public string? KeyNote { get; init; }
 }
 
 /// <summary>The result of checking a row.</summary>
@@ -34,21 +36,24 @@ internal enum RowResult
 /// <summary>Decides each row of a list of payments, collections or deposits, and collects the messages.</summary>
 /// <param name="formOf">Gives equal results for keys that resemble each other.</param>
 /// <param name="allowSimilar">Whether such keys are meant to differ.</param>
-internal sealed class ListChecker(Func<string, string> formOf, bool allowSimilar)
+internal sealed class ListChecker(Func<string, string> formOf, bool allowSimilar, ListTerms terms)
 {
     private readonly Dictionary<string, (int Line, string Key)> _visible = [];
     private readonly Dictionary<string, int> _similar = [];
+    private readonly Dictionary<(string, (int, int, Money)), int> _twins = [];
 
     public List<(int Line, string Text)> Errors { get; } = [];
 
-    public List<(int Line, string Text)> Warnings { get; } = [];
+    /// <summary>About how the whole list is read.</summary>
+    public List<(int Line, string Text)> Questions { get; } = [];
 
-    public List<ListDoubt> Doubts { get; } = [];
+    public List<(int Line, string Text)> Notes { get; } = [];
 
     public RowResult Check(in RowFacts row)
     {
-        (string? repeated, string? resembled) = (FindRepeatedKey(row), FindSimilarKey(row));
-        if ((row.AccountError ?? repeated ?? (row.IsRepeat ? null : row.Error)) is { } error)
+        string? repeated = FindRepeatedKey(row);
+        (string? twin, string? resembled) = FindSimilarKey(row);
+        if ((row.AccountError ?? repeated ?? (row.IsRepeat ? null : row.Error ?? twin)) is { } error)
         {
             Errors.Add((row.Line, error));
             return RowResult.Invalid;
@@ -59,15 +64,18 @@ internal sealed class ListChecker(Func<string, string> formOf, bool allowSimilar
             return RowResult.Repeated;
         }
 
-        Warn(row.Line, row.Warning);
-        Warn(row.Line, row.KeyWarning ?? resembled);
-        Warn(row.Line, row.AccountWarning);
-        if (row.Doubt is { } doubt)
-        {
-            Doubts.Add(new ListDoubt(row.Line, doubt));
-        }
-
+        Add(Questions, row.Line, row.Question);
+        Add(Notes, row.Line, row.Note);
+        Add(Notes, row.Line, row.KeyNote ?? resembled);
         return RowResult.New;
+    }
+
+    private static void Add(List<(int, string)> findings, int line, string? text)
+    {
+        if (text is not null)
+        {
+            findings.Add((line, text));
+        }
     }
 
     private string? FindRepeatedKey(in RowFacts row)
@@ -89,19 +97,18 @@ internal sealed class ListChecker(Func<string, string> formOf, bool allowSimilar
             : $"the key '{row.Key}' repeats that of line {line}, apart from invisible or lookalike characters.";
     }
 
-    private string? FindSimilarKey(in RowFacts row)
+    private (string? Error, string? Note) FindSimilarKey(in RowFacts row)
     {
         string form = formOf(row.Key);
-        return allowSimilar || _similar.TryAdd(form, row.Line)
-            ? null
-            : $"the key '{row.Key}' resembles that of line {_similar[form]}, but counts as a different key.";
-    }
-
-    private void Warn(int line, string? warning)
-    {
-        if (warning is not null)
+        bool isTwin = !_twins.TryAdd((form, row.Terms), row.Line);
+        if (allowSimilar || _similar.TryAdd(form, row.Line))
         {
-            Warnings.Add((line, warning));
+            return default;
         }
+
+        return isTwin
+            ? ($"the key '{row.Key}' resembles that of line {_twins[(form, row.Terms)]}, which has the same account "
+                + $"and amount. Remove one row, or {terms.AllowSimilar} to book both.", null)
+            : (null, $"the key '{row.Key}' resembles that of line {_similar[form]}, but counts as a different key.");
     }
 }

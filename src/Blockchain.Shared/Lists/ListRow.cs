@@ -6,17 +6,18 @@ namespace Blockchain.Host.Csv;
 /// <param name="Line">Its line in the file, from 1.</param>
 /// <param name="Entry">Null if the row could not be read.</param>
 /// <param name="Error">Why it must not be booked. Does not apply to an entry that the ledger already has.</param>
-/// <param name="Warning">Why it might not mean what it says.</param>
-public sealed record ListRow(int Line, ListEntry? Entry, string? Error = null, string? Warning = null)
+/// <param name="Question">Why it, and so the list, might not mean what it says.</param>
+public sealed record ListRow(int Line, ListEntry? Entry, string? Error = null, string? Question = null)
 {
-    /// <summary>Like <see cref="Warning"/>, but it stops no script.</summary>
-    internal string? Doubt { get; init; }
+    /// <summary>What is unusual about it, but cannot change a balance.</summary>
+    internal string? Note { get; init; }
 
     /// <summary>The day on which its derived key was first used; null if it has not been.</summary>
     internal string? KeyUsedOn { get; init; }
 
-    /// <summary>Whether that may have been for another row. See <see cref="EqualRows"/>.</summary>
-    internal bool IsUncertain { get; init; }
+    /// <summary>Says that this may have been for another row; null if it cannot. See <see cref="EqualRows"/>.
+    /// </summary>
+    internal string? Uncertainty { get; init; }
 }
 
 /// <summary>The well-formed cells of a row.</summary>

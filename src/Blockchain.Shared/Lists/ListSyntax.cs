@@ -32,6 +32,7 @@ internal static class ListSyntax
     public const string StrictColumns = "--strict-columns";
     public const string Sign = "--sign";
     public const string DateOrder = "--date-order";
+    public const string Encoding = "--encoding";
     public const string Positive = "positive";
     public const string Negative = "negative";
 
@@ -61,7 +62,8 @@ internal static class ListSyntax
         }
 
         words = words with { Words = rest.ConvertAll(at => words.Words[at]), Raw = rest.ConvertAll(i => words.Raw[i]) };
-        Arguments arguments = new(command, words, [.. valued, .. Repeatable, Sign], [.. flags, StrictColumns]);
+        Arguments arguments =
+            new(command, words, [.. valued, .. Repeatable, Sign, Encoding], [.. flags, StrictColumns]);
         return (arguments, options with
         {
             KeyPrefix = arguments[Key],
@@ -70,6 +72,12 @@ internal static class ListSyntax
             DateOrder = arguments[DateOrder],
         });
     }
+
+    /// <summary>Returns an error message if <c>--encoding</c> has an unknown name, or null.</summary>
+    public static string? CheckEncoding(Arguments arguments) =>
+        arguments[Encoding] is { } name && ListText.FindEncoding(name) is null
+            ? $"'{FieldText.Excerpt(name)}' is not an encoding. {Encoding} takes a name such as windows-1252."
+            : null;
 
     /// <summary>1 or -1; 0 if the options name no valid sign.</summary>
     public static int SignOf(ListOptions options) => options.Sign?.ToLowerInvariant() switch

@@ -8,7 +8,7 @@ public sealed class MemberList
 {
     private readonly List<MemberRow> _rows = [];
     private readonly List<(int Line, string Text)> _errors = [];
-    private readonly List<(int Line, string? Text)> _warnings = [];
+    private readonly List<(int Line, string? Text)> _questions = [];
     private readonly List<string?> _notes = [];
     private readonly HashSet<string> _names = new(StringComparer.OrdinalIgnoreCase);
 
@@ -21,13 +21,11 @@ public sealed class MemberList
     public IReadOnlyList<(int Line, string Text)> Errors => _errors;
 
     /// <summary>Why it might not mean what it says.</summary>
-    public IEnumerable<(int Line, string Text)> Warnings =>
-        _warnings.Where(each => each.Text is not null).Select(each => (each.Line, each.Text!));
+    public IEnumerable<(int Line, string Text)> Questions =>
+        _questions.Where(each => each.Text is not null).Select(each => (each.Line, each.Text!));
 
     /// <summary>Which parts of the file are ignored.</summary>
     public IEnumerable<string> Notes => _notes.OfType<string>();
-
-    internal List<ListDoubt> Doubts { get; } = [];
 
     /// <summary>Its conflicts are also among the errors.</summary>
     internal UnusedColumns Columns { get; }
@@ -37,11 +35,11 @@ public sealed class MemberList
 
     /// <summary>Reads a file.</summary>
     /// <exception cref="InvalidDataException">The file as a whole is unusable; the message says why.</exception>
-    public static MemberList Parse(ReadOnlySpan<byte> content) => Parse(content, ListOptions.None);
+    public static MemberList Parse(byte[] content) => Parse(content, ListOptions.None);
 
-    internal static MemberList Parse(ReadOnlySpan<byte> content, ListOptions options)
+    internal static MemberList Parse(byte[] content, ListOptions options)
     {
-        (string text, bool isAssumed) = ListText.Decode(content);
+        string text = ListText.Decode(content);
         ListHeader header = HeaderSearch.Find(text, ListLayout.Members, options);
         ClosingTitle? closing = CsvRecords.Read(text, header.Delimiter)
             .TakeWhile(record => record.Line < header.Record.Line)
@@ -64,14 +62,14 @@ public sealed class MemberList
         List<CsvRecord> kept = RowFilter.Apply(header, members, record => reader.CheckShape(record) is not null);
         MemberList list = new(UnusedColumns.Of(header, kept)) { Closing = closing };
         list.ReadTitles(reader, titles.FindAll(title => ClosingTitle.Parse(title[0]) is null));
-        list._warnings.Add((1, closing?.CheckComplete(members)));
-        list._warnings.Add((header.Line, CheckInferred(header)));
+        list._questions.Add((1, closing?.CheckComplete(members)));
+        list._questions.Add((header.Line, CheckInferred(header)));
         var unmatched = RowFilter.FindUnmatched(header, members);
-        list._warnings.AddRange(unmatched.Warnings!);
-        list.Doubts.AddRange([.. unmatched.Doubts, .. UnusedColumns.FindMoved(header)]);
+        list._questions.AddRange(unmatched.Questions.Concat(UnusedColumns.FindMoved(header))!);
+        list._notes.AddRange(unmatched.Notes);
         list.CheckUnused(header, kept);
         list._notes.Add(RowFilter.Describe(header, members, kept, skipsTotals: sums.Count > 0));
-        list.ReadMembers(header, reader, kept, isAssumed);
+        list.ReadMembers(header, reader, kept);
         list.ReadTotals(totals, sums, areAllRead: list._rows.Count == members.Count);
         return members.Count + list._errors.Count > 0
             ? list
@@ -102,10 +100,10 @@ public sealed class MemberList
     {
         _notes.Add(header.DescribeIgnored());
         _errors.AddRange(Columns.Conflicts.Select(conflict => (header.Line, conflict.ToString())));
-        _warnings.AddRange(UnusedColumns.FindMisnamed(header, members).Select(each => (each.Line, (string?)each.Text)));
+        _questions.AddRange(UnusedColumns.FindMisnamed(header, members).Select(each => (each.Line, (string?)each.Text)));
     }
 
-    private void ReadMembers(ListHeader header, MemberReader reader, List<CsvRecord> members, bool isAssumed)
+    private void ReadMembers(ListHeader header, MemberReader reader, List<CsvRecord> members)
     {
         decimal above = 0;
         foreach (CsvRecord record in members)
@@ -117,8 +115,8 @@ public sealed class MemberList
                 continue;
             }
 
-            string? doubt = Closing is null ? MemberTotals.CheckName(member) : null;
-            if (doubt is not null && _rows.Count > 1 && above != 0 && member.Balance.Minor == above)
+            string? question = Closing is null ? MemberTotals.CheckName(member) : null;
+            if (question is not null && _rows.Count > 1 && above != 0 && member.Balance.Minor == above)
             {
                 _errors.Add((record.Line, $"the balance of {member.Name} is the sum of the rows above. If this row is "
                     + "a total, remove it. If it is a member, give it a display name."));
@@ -127,24 +125,20 @@ public sealed class MemberList
 
             _rows.Add(member);
             above += member.Balance.Minor;
-            _warnings.Add((record.Line, Closing is null ? doubt ?? reader.CheckSamePerson(member) : null));
-            _warnings.Add((record.Line, reader.CheckThousands(record)));
+            _questions.Add((record.Line, Closing is null ? question ?? reader.CheckSamePerson(member) : null));
+            _questions.Add((record.Line, reader.CheckThousands(record)));
         }
-
-        // One example is enough to check the guess, and more would bury the other warnings.
-        _warnings.AddRange(_rows.Where(_ => isAssumed).Select(row => (row.Line, Text: MemberReader.CheckAssumed(row)))
-            .Where(warning => warning.Text is not null).Take(1));
 
         if (members.Count > 1)
         {
-            _warnings.Add((members[^1].Line, CutRow.Check(header, members)));
+            _questions.Add((members[^1].Line, CutRow.Check(header, members)));
         }
     }
 
     private void ReadTotals(MemberTotals totals, List<CsvRecord> sums, bool areAllRead)
     {
         _errors.AddRange(areAllRead ? totals.Check(sums, _rows) : []);
-        _warnings.AddRange(sums.Select(total => (total.Line, totals.CheckLabel(total))));
+        _questions.AddRange(sums.Select(total => (total.Line, totals.CheckLabel(total))));
         _notes.Add(RowFilter.Note("lines read as totals", sums));
     }
 }

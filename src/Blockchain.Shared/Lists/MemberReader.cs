@@ -1,4 +1,3 @@
-using System.Text;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Terminal;
 
@@ -45,12 +44,7 @@ internal sealed class MemberReader(ListHeader header, bool isEscaped)
         && _amounts.Any(column => record[column].Any(char.IsAsciiDigit)
             && MemberCells.Signed(record[column]).Amount.Value is not null);
 
-    /// <summary>A warning about text that was decoded by a guess; null if it is the same in every encoding.</summary>
-    public static string? CheckAssumed(MemberRow member) => Ascii.IsValid(member.DisplayName)
-        ? null
-        : $"the file is not UTF-8. Read as {ListText.Assumed}, the display name is '{member.DisplayName}'.";
-
-    /// <summary>A warning if an earlier row has the same display name.</summary>
+    /// <summary>A question if an earlier row has the same display name.</summary>
     public string? CheckSamePerson(MemberRow member)
     {
         string form = ListHeader.Fold(member.DisplayName);
@@ -60,7 +54,7 @@ internal sealed class MemberReader(ListHeader header, bool isEscaped)
                 + $"'{FieldText.Excerpt(member.DisplayName)}'. If they are one person, remove a row.";
     }
 
-    /// <summary>A warning about <c>1,200.00</c>: a balance without decimals, before a limit with them.</summary>
+    /// <summary>A question about <c>1,200.00</c>: a balance without decimals, before a limit with them.</summary>
     public string? CheckThousands(CsvRecord record)
     {
         (string balance, string limit) = (record[header.Amount], record[header.Amount + 1]);

@@ -8,8 +8,8 @@ internal static class ReturnedRows
 
     /// <summary>Pairs each row of the opposite sign with at most one payment of the same account and amount.</summary>
     /// <param name="opposite">The rows that <c>--sign</c> leaves out.</param>
-    /// <returns>The doubt, if any, and a note about the rows that are read as payouts.</returns>
-    public static (ListDoubt[] Doubts, string? Note) Find(
+    /// <returns>A hold for each such payment, and a note about the rows that are read as payouts.</returns>
+    public static (RowHold[] Holds, string? Note) Find(
         ListHeader header, RowReader reader, ListLedger ledger, List<CsvRecord> payments, List<CsvRecord> opposite)
     {
         // A statement with a column for each direction has its returns in one where no payment has an amount.
@@ -31,26 +31,7 @@ internal static class ReturnedRows
                 .OrderBy(pair => pair.Payment.Line),
         ];
         string? note = RowFilter.Note("lines read as payouts of withdrawals, and not as returns", payouts.Order());
-        if (header.Options.Choices is not null)
-        {
-            return (Array.ConvertAll(pairs, DescribeForTreasurer), note);
-        }
-
-        if (pairs is not [var (payment, back), .. var more])
-        {
-            return ([], note);
-        }
-
-        string others = RowFilter.Note(" The same applies to lines", more.Select(pair => pair.Payment)) ?? "";
-        var doubt = new ListDoubt(
-            payment.Line,
-            $"line {back.Line} may be a reversal of this payment: it has the same account and amount, and is left out "
-                + "for its sign. If so, the payment must not be booked, or needs a refund if it already is. If not, "
-                + $"remove line {back.Line}.{others}")
-        {
-            Rows = [.. pairs.Select(pair => pair.Payment.Line)],
-        };
-        return ([doubt], note);
+        return (Array.ConvertAll(pairs, pair => Describe(pair.Payment.Line, pair.Return.Line, header)), note);
 
         // A return goes to the payer, whichever member the treasurer has chosen for a single row.
         string? NameOf(CsvRecord row) => row.Payer is [_, ..] payer
@@ -64,12 +45,15 @@ internal static class ReturnedRows
             : outgoing.Value.Select(column => Magnitude(row[column])).Distinct();
     }
 
-    private static ListDoubt DescribeForTreasurer((CsvRecord Payment, CsvRecord Return) pair)
+    private static RowHold Describe(int payment, int back, ListHeader header)
     {
-        string text = $"line {pair.Return.Line} may be a reversal of this payment, because it pays the same amount to "
-            + "the same payer. If so, neither row is booked. If this one is deposited already, the member gives it "
-            + "back.";
-        return new ListDoubt(pair.Payment.Line, text) { Rows = [pair.Payment.Line], Return = pair.Return.Line };
+        string text = header.Options.Choices is null
+            ? $"line {back} may be a reversal of this payment: it has the same account and amount, and is left out for "
+                + $"its sign. If so, remove both lines, and have the payment refunded if it is booked. If not, remove "
+                + $"line {back}."
+            : $"line {back} may be a reversal of this payment, because it pays the same amount to the same payer. If "
+                + "so, neither row is booked. If this one is deposited already, the member gives it back.";
+        return new RowHold(payment, text) { Return = back };
     }
 
     private static decimal? Magnitude(string cell) => MemberCells.ValueOf(cell) is { } value ? Math.Abs(value) : null;

@@ -27,12 +27,12 @@ internal static class RowFilter
     public static bool AdmitsTotal(ListHeader header, CsvRecord record, bool isLabeled) => Matches(header, record)
         || (isLabeled && HasSign(header, record) && header.Conditions.All(values => record[values.Key].Trim() == ""));
 
-    /// <summary>Reports each chosen value that no row has, if its column leaves rows out. That is a warning if one of
-    /// those rows has nearly the same value, and otherwise a doubt.</summary>
-    public static (IEnumerable<(int Line, string Text)> Warnings, IEnumerable<ListDoubt> Doubts) FindUnmatched(
+    /// <summary>Reports each chosen value that no row has, if its column leaves rows out. That is a question if one
+    /// of those rows has nearly the same value, and otherwise a note.</summary>
+    public static (IEnumerable<(int Line, string Text)> Questions, IEnumerable<string> Notes) FindUnmatched(
         ListHeader header, List<CsvRecord> records)
     {
-        ILookup<bool, ListDoubt> byIsNearMiss = (
+        ILookup<bool, string> byIsNearMiss = (
             from values in header.Conditions
             where values.Skip(1).Any()
             let present = records.Select(record => record[values.Key]).Distinct().Select(ListHeader.Fold).ToHashSet()
@@ -41,9 +41,10 @@ internal static class RowFilter
             let text = $"no row has the value '{FieldText.Excerpt(value)}' under {header.Quoted(values.Key)}, "
                 + $"which has:  {new ListColumn(header, records, values.Key).Describe()}"
             select (IsNearMiss: Suggestion.Nearest(value, present.Except(values)) is not null, Text: text))
-            .ToLookup(each => each.IsNearMiss, each => new ListDoubt(header.Line, each.Text) { AsksScripts = true });
-        IEnumerable<ListDoubt> doubts = byIsNearMiss[false].Concat(FindOtherCase(header, records));
-        return (byIsNearMiss[true].Select(each => each.Message), doubts);
+            .ToLookup(each => each.IsNearMiss, each => each.Text);
+        return (
+            byIsNearMiss[true].Select(text => (header.Line, text)).Concat(FindOtherCase(header, records)),
+            byIsNearMiss[false]);
     }
 
     /// <summary>The rows that <c>--sign</c> leaves out.</summary>
@@ -84,7 +85,7 @@ internal static class RowFilter
         lines.Any() ? $"{label}: {FieldText.Excerpt(string.Join(", ", lines))}" : null;
 
     // Case depends on the language, which a list does not state: in Turkish, I and İ are the capitals of ı and i.
-    private static IEnumerable<ListDoubt> FindOtherCase(ListHeader header, List<CsvRecord> records)
+    private static IEnumerable<(int Line, string Text)> FindOtherCase(ListHeader header, List<CsvRecord> records)
     {
         List<CsvRecord> missed = header.Conditions.Count == 0 ? [] : records.FindAll(record =>
             !Matches(header, record) && HasSign(header, record) && header.Conditions.All(
@@ -92,14 +93,11 @@ internal static class RowFilter
         return
             from record in missed.Take(1)
             let column = header.Conditions.First(values => !values.Contains(ListHeader.Fold(record[values.Key]))).Key
-            select new ListDoubt(
+            select (
                 record.Line,
                 $"this row is left out, but '{FieldText.Excerpt(record[column])}' under {header.Quoted(column)} may be "
                     + "a chosen value in other letter case. If so, write the value alike in every row."
-                    + Note(" The same applies to lines", missed.Skip(1)))
-            {
-                AsksScripts = true,
-            };
+                    + Note(" The same applies to lines", missed.Skip(1)));
 
         static string Caseless(string folded) =>
             folded.Replace("i\u0307", "i").Replace('ı', 'i').Replace('ς', 'σ').Replace("ß", "ss");

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.RegularExpressions;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
@@ -8,9 +7,8 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Host.Csv;
 
 /// <summary>Turns the data rows of one file into entries, and detects rows that saving or typing has damaged.</summary>
-/// <param name="isAssumed">Whether the file's encoding is a guess.</param>
 /// <param name="records">All rows that are not totals, whether or not a filter keeps them.</param>
-internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListLedger ledger, List<CsvRecord> records)
+internal sealed partial class RowReader(ListHeader header, ListLedger ledger, List<CsvRecord> records)
 {
     private const string FormatAsText = "Format the key column as text and enter the original keys.";
     private readonly Dictionary<int, string> _splitLines = [];
@@ -24,7 +22,7 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
     private readonly bool _expectsNames = ListHeader.Fold(header.Record[header.Party]) != header.Layout.Required[0];
 
     // Beside the names of accounts, numbers are account numbers too.
-    private readonly bool _doubtsNumbers = header.IsChosen(header.Party) && records
+    private readonly bool _hasOnlyNumbers = header.IsChosen(header.Party) && records
         .Select(record => record[header.Party].Trim())
         .All(cell => ListLedger.IsNumber(cell) || ledger.NameOf(cell) is null);
 
@@ -58,17 +56,17 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
             return new ListRow(record.Line, null, invalid);
         }
 
-        (string? splitError, string? splitWarning) = CheckSplitAmount(record);
-        _hasTextAfterAmount |= record[header.Amount + 1].Any(char.IsLetter) && splitWarning is null;
-        if (splitWarning is not null)
+        (string? splitError, string? splitQuestion) = CheckSplitAmount(record);
+        _hasTextAfterAmount |= record[header.Amount + 1].Any(char.IsLetter) && splitQuestion is null;
+        if (splitQuestion is not null)
         {
-            _splitLines.Add(record.Line, splitWarning);
+            _splitLines.Add(record.Line, splitQuestion);
         }
 
         string? keyError = MangledKey().IsMatch(key)
             ? $"the key {key} was rewritten by a spreadsheet. {FormatAsText}"
             : null;
-        string? keyWarning = DateKey().IsMatch(key) || KeyForms.Truncated(key) == key
+        string? keyNote = DateKey().IsMatch(key) || KeyForms.Truncated(key) == key
             ? $"the key {key} may be a spreadsheet's date or rounded number, and not the key that was typed."
             : null;
         string? displayed = ledger.Displaying(party).FirstOrDefault();
@@ -78,9 +76,13 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
             Date = date,
             DisplayName = displayed is null ? null : party,
         };
-        (string? numberWarning, string? doubt) = CheckNumber(record, party);
-        string? warning = Join(splitWarning ?? keyWarning, Join(CheckMemo(record, whole), numberWarning));
-        return new ListRow(record.Line, entry, splitError ?? keyError, warning) { Doubt = doubt };
+        (string? numberQuestion, string? numberNote) = CheckNumber(record, party);
+        string? memoNote =
+            whole == record[header.Memo] ? null : "each line break or tab in the memo was replaced with a space.";
+        return new ListRow(record.Line, entry, splitError ?? keyError, Join(splitQuestion, numberQuestion))
+        {
+            Note = Join(keyNote, Join(memoNote, numberNote)),
+        };
     }
 
     public DateOnly? DateOf(CsvRecord record) =>
@@ -146,7 +148,7 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
             : ledger.Explain(party);
 
     // A group's own member numbers are not account numbers.
-    private (string? Warning, string? Doubt) CheckNumber(CsvRecord record, string party)
+    private (string? Question, string? Note) CheckNumber(CsvRecord record, string party)
     {
         if (!_expectsNames || !ListLedger.IsNumber(party) || ledger.NameOf(party) is not { } name)
         {
@@ -156,7 +158,7 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
         string[] cells =
             [.. record.Cells.Where((cell, at) => header.RoleOf(at) is null && !ListLedger.IsNumber(cell))];
         string[] displayed = [.. cells.SelectMany(ledger.Displaying)];
-        string?[] named = _doubtsNumbers ? [.. cells.Select(ledger.NameOf)] : [];
+        string?[] named = _hasOnlyNumbers ? [.. cells.Select(ledger.NameOf)] : [];
         string fact = $"account {FieldText.Excerpt(party)} is {name}";
         if (displayed.Contains(name) || (displayed is [] && named.Contains(name)))
         {
@@ -168,7 +170,7 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
             return ($"{fact}, but the row has the display name of {other}.", null);
         }
 
-        if (!_doubtsNumbers)
+        if (!_hasOnlyNumbers)
         {
             return default;
         }
@@ -207,22 +209,10 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
                 + "comment, remove it.";
         }
 
-        if (header.Key >= 0 && string.IsNullOrWhiteSpace(record[header.Key]))
-        {
-            return "the row has no key. Each needs a unique one, such as an invoice number.";
-        }
-
-        return isAssumed && !Ascii.IsValid(record[header.Key])
-            ? "the key is not ASCII, and the file is not UTF-8. A misread key could be paid twice. Save the file as "
-                + "'CSV UTF-8'."
+        return header.Key >= 0 && string.IsNullOrWhiteSpace(record[header.Key])
+            ? "the row has no key. Each needs a unique one, such as an invoice number."
             : null;
     }
-
-    private string? CheckMemo(CsvRecord record, string memo) => Join(
-        memo == record[header.Memo] ? null : "each line break or tab in the memo was replaced with a space.",
-        isAssumed && !Ascii.IsValid(memo)
-            ? $"the file is not UTF-8. Read as {ListText.Assumed}, the memo is '{FieldText.Excerpt(memo)}'."
-            : null);
 
     private string? CheckAmount(CsvRecord record, CellAmount amount)
     {
@@ -257,7 +247,7 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
 
     /// <summary>An unquoted comma in an amount shifts the later cells right. The row still fits the headings if its
     /// last column was empty.</summary>
-    private (string? Error, string? Warning) CheckSplitAmount(CsvRecord record)
+    private (string? Error, string? Question) CheckSplitAmount(CsvRecord record)
     {
         (string amount, string next) = (record[header.Amount], record[header.Amount + 1]);
         bool validIfJoined = (header.Key < header.Amount || record[header.Key + 1].Length > 0)

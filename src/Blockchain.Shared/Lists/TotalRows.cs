@@ -27,16 +27,16 @@ internal static partial class TotalRows
     public static bool IsLabel(string text) => Label().IsMatch(text);
 
     /// <summary>Reports each total that is wrong, and a transfer that the totals leave out. Beside rows of the opposite
-    /// sign these are only doubts, because a statement's total may be its balance, which no row confirms.</summary>
+    /// sign these are not errors, because a statement's total may be its balance, which no row confirms.</summary>
     /// <param name="transfers">In the order of their lines.</param>
     /// <param name="opposite">The rows that <c>--sign</c> leaves out. A total may count them, or only them.</param>
-    public static (ListRow[] Errors, ListDoubt[] Doubts) Check(
+    public static (ListRow[] Errors, (int Line, string Text)[] Unconfirmed) Check(
         ListHeader header, List<CsvRecord> totals, List<ListRow> transfers, List<CsvRecord> opposite)
     {
         (int Line, string Text)[] found = [.. FindMismatches(header, totals, transfers, opposite)];
         return opposite is []
             ? ([.. found.Select(each => new ListRow(each.Line, null, each.Text))], [])
-            : ([], [.. found.Select(each => new ListDoubt(each.Line, each.Text))]);
+            : ([], found);
     }
 
     private static IEnumerable<(int Line, string Text)> FindMismatches(

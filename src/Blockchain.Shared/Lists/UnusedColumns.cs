@@ -5,22 +5,28 @@ namespace Blockchain.Host.Csv;
 /// <summary>The policy for the columns that a list has and a command does not use.</summary>
 internal sealed class UnusedColumns
 {
-    /// <summary>How each remark starts.</summary>
-    public const string Subject = "column";
+    /// <summary>A column with more different values is not shown, unless it is a conflict.</summary>
+    public const int MaxGroups = 4;
 
-    private const int MaxGroups = 4;
+    /// <summary>How many of a column's values a finding offers to keep.</summary>
+    public const int MaxChoices = 8;
+
     private const int MaxValueLength = 80;
+    private const string Direction = "may tell credits from debits, since no amount is negative";
 
-    /// <summary>They refuse the list until an option answers them.</summary>
+    /// <summary>Questions with several answers, so that <c>--yes</c> is none. They refuse the list until an option
+    /// gives one.</summary>
     public List<ColumnFinding> Conflicts { get; } = [];
 
-    /// <summary>They are shown, and never stop a script.</summary>
+    /// <summary>Notes about columns that divide the rows into groups.</summary>
     public List<ColumnFinding> Remarks { get; } = [];
 
     public string[] RemarkLines => [.. Remarks.SelectMany(remark => new[] { remark.Text, remark.Advice })];
 
     /// <param name="records">The rows that would be booked.</param>
-    public static UnusedColumns Of(ListHeader header, IReadOnlyList<CsvRecord> records)
+    /// <param name="hasDebits">Whether the amounts themselves show that other rows go in the opposite direction.
+    /// </param>
+    public static UnusedColumns Of(ListHeader header, IReadOnlyList<CsvRecord> records, bool hasDebits = false)
     {
         UnusedColumns found = new();
 
@@ -30,13 +36,13 @@ internal sealed class UnusedColumns
         {
             reaching = [.. reaching.Where(record => record.Cells.Length > index)];
             bool isEmpty = reaching.All(record => record[index].Length == 0);
-            found.Add(new ListColumn(header, isEmpty ? [] : records, index));
+            found.Add(new ListColumn(header, isEmpty ? [] : records, index), hasDebits);
         }
 
         return found;
     }
 
-    /// <summary>A warning for each unused column that seems meant for a role that no column has.</summary>
+    /// <summary>A question for each unused column that seems meant for a role that no column has.</summary>
     public static IEnumerable<(int Line, string Text)> FindMisnamed(ListHeader header, List<CsvRecord> records)
     {
         bool lacksBalance = header.Amount < 0 && !header.Unused.Any(column => MeantBy(column) == "balance");
@@ -58,14 +64,15 @@ internal sealed class UnusedColumns
         string? MeantBy(int column) => header.Misspelled(column) ?? header.Qualified(column);
     }
 
-    /// <summary>A doubt for each position that may be out of date, because another column has the role's heading.
+    /// <summary>A question for each position that may be out of date, because another column has the role's heading.
     /// </summary>
     /// <param name="canReplace">Whether a column has any cell that would do in place of the chosen column's.</param>
-    public static IEnumerable<ListDoubt> FindMoved(ListHeader header, Func<int, int, bool>? canReplace = null) =>
+    public static IEnumerable<(int Line, string Text)> FindMoved(
+        ListHeader header, Func<int, int, bool>? canReplace = null) =>
         from role in header.Layout.Required.Union([header.Layout.Amount])
         let holder = header.At(role)
         from displaced in header.FindDisplaced(role).Where(column => canReplace?.Invoke(column, holder) ?? true).Take(1)
-        select new ListDoubt(
+        select (
             header.Line,
             $"'{role}' is read from {ListHeader.PositionOf(holder)}, which is {header.Quoted(holder)}, and not from "
                 + $"{header.Quoted(displaced)}. If the columns have moved, choose them by their headings. If not, "
@@ -94,7 +101,7 @@ internal sealed class UnusedColumns
     private static ColumnChoice[] ChoicesOf(ListColumn column, bool isConflict)
     {
         ListHeader header = column.Header;
-        string[] values = [.. column.Values.Take(2 * MaxGroups)];
+        string[] values = [.. column.Values.Take(MaxChoices)];
         List<ColumnChoice> choices = [];
         foreach (string value in values.Where(value => value.Length <= MaxValueLength && !ScaleWords.IsUnit(value)))
         {
@@ -115,15 +122,21 @@ internal sealed class UnusedColumns
         return [.. choices, ColumnChoice.Ignore(all, column.Reference)];
     }
 
-    private void Add(ListColumn column)
+    private void Add(ListColumn column, bool hasDebits)
     {
         ColumnEvidence evidence = new(column);
-        string subject = $"{Subject} {column.Header.Quoted(column.Index)}";
+        string subject = $"column {column.Header.Quoted(column.Index)}";
         if (evidence.FindRivalRole() is { } role)
         {
             Conflicts.Add(Rivalry(column, role));
         }
-        else if (evidence.Find() is { } meaning)
+        else if (evidence.HasUnreadDates)
+        {
+            Conflicts.Add(new($"{subject} has dates, without which a row that is deposited already goes unnoticed", [
+                ColumnChoice.Use("if the money arrived on those days", "date", column.Reference),
+                ColumnChoice.Ignore("if not", column.Reference)]));
+        }
+        else if ((evidence.Find() ?? (!hasDebits && evidence.MayBeDirections ? Direction : null)) is { } meaning)
         {
             Conflicts.Add(new($"{subject} {meaning}:  {column.Describe()}", ChoicesOf(column, isConflict: true)));
         }
@@ -133,7 +146,7 @@ internal sealed class UnusedColumns
                 $"{subject} is not used, which {ListSyntax.StrictColumns} does not accept",
                 [ColumnChoice.Ignore("if it does not matter", column.Reference)]));
         }
-        else if (column.Values.Take(MaxGroups + 1).Count() is > 1 and <= MaxGroups || evidence.IsDoubtful)
+        else if (column.Values.Take(MaxGroups + 1).Count() is > 1 and <= MaxGroups || evidence.MentionsDebit)
         {
             Remarks.Add(new($"{subject} is not used:  {column.Describe()}", ChoicesOf(column, isConflict: false)));
         }

@@ -13,18 +13,18 @@ public sealed class CorrectionTests
     private const string Headings = "to,amount,date\n";
 
     [Fact]
-    public async Task A_row_whose_account_is_corrected_is_in_doubt_until_its_first_deposit_is_reversed()
+    public async Task A_row_whose_account_is_corrected_is_held_until_its_first_deposit_is_reversed()
     {
         await using Site site = await Site.StartAsync();
         var ann = await site.MemberAsync("ann");
         await site.MemberAsync("bob");
-        long block = (await DepositAsync(site, "ann,45,2024-05-24", "--strict")).Rows[0].Block!.Value;
+        long block = (await DepositAsync(site, "ann,45,2024-05-24")).Rows[0].Block!.Value;
 
-        (await DepositAsync(site, "bob,45,2024-05-24", "--dry-run")).Doubts
-            .Should().ContainSingle().Which.Should().Contain("that ann has received as 'may:ann:1'");
-        (await DepositAsync(site, "bob,45,2024-05-24", "--strict")).Rows[0].Status.Should().Be(RowStates.Held);
+        (await DepositAsync(site, "bob,45,2024-05-24", "--dry-run")).Rows[0].Reason
+            .Should().Contain("that ann has received as 'may:ann:1'");
+        (await DepositAsync(site, "bob,45,2024-05-24")).Rows[0].Status.Should().Be(RowStates.Held);
         await ann.ScriptAsync($"refund {block}");
-        await DepositAsync(site, "bob,45,2024-05-24", "--strict");
+        await DepositAsync(site, "bob,45,2024-05-24");
 
         (await site.BalancesAsync()).Should().Be("ann 10.00, bob 55.00");
         (await DepositAsync(site, "ann,45,2024-05-24")).Notes.Should().ContainMatch("line 2: all of this *reversed*");
@@ -43,14 +43,14 @@ public sealed class CorrectionTests
         await site.ImportAsync("name\nann\nbob\n");
         await DepositAsync(site, "ann,45,2024-05-24");
 
-        (await DepositAsync(site, rows, option)).Doubts.Should().BeNull();
+        await DepositAsync(site, rows, option);
 
         (await site.BalancesAsync()).Should().Be("ann 45.00, bob 45.00");
     }
 
     [Slow]
     [Fact]
-    public async Task Closing_asks_about_a_debt_at_a_terminal_refuses_under_strict_and_warns_a_script()
+    public async Task Closing_asks_about_a_debt_at_a_terminal_and_refuses_a_script()
     {
         await using Site site = await Site.StartAsync();
         var club = await site.MemberAsync("club");
@@ -60,12 +60,15 @@ public sealed class CorrectionTests
         AdminConsole declining = new(shown, _ => Task.FromResult<string?>("n"));
 
         await Assert.ThrowsAsync<CliException>(() => site.AdminAsync(declining, "close", "ann"));
-        await Assert.ThrowsAsync<CliException>(() => site.AdminAsync("close", "ann", "--strict"));
+        await Assert.ThrowsAsync<ApiException>(() => site.AdminAsync(declining, "close", "ann", "--strict"));
+        await site.Awaiting(s => s.AdminAsync("close", "ann")).Should().ThrowAsync<ApiException>()
+            .WithMessage("*add --yes*too few guardians*could not collect 30.00*");
 
         shown.ToString().Should().ContainAll("could not collect 30.00", "club would have too few guardians");
         (await site.StatusAsync()).Accounts.Should().NotContain(account => account.Closed);
-        (await site.AdminAsync("close", "ann")).Lines.Should().ContainMatch("warning: *could not collect 30.00*");
-        (await site.AdminAsync("close", "ann", "--strict")).Lines[0].Should().EndWith("unchanged");
+        (await site.AdminAsync(new AdminConsole(shown, _ => Task.FromResult<string?>("y")), "close", "ann")).Lines
+            .Should().ContainMatch("warning: *could not collect 30.00*");
+        (await site.AdminAsync("close", "ann")).Lines[0].Should().EndWith("unchanged");
     }
 
     [Slow]

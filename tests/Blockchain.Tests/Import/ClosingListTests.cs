@@ -106,7 +106,7 @@ public sealed class ClosingListTests
         byte[] csv = Encoding.UTF8.GetBytes(new ClosingList(SampleBooks.InFormat4().State).Csv);
         for (int length = csv.AsSpan().IndexOf("allowance\n"u8) + 11; length < csv.Length; length++)
         {
-            MemberList.Parse(csv.AsSpan(0, length)).Warnings.Should().NotBeEmpty($"of length {length}");
+            MemberList.Parse(csv[..length]).Questions.Should().NotBeEmpty($"of length {length}");
         }
     }
 
@@ -147,7 +147,7 @@ public sealed class ClosingListTests
     {
         MemberList list = MemberList.Parse(Encoding.UTF8.GetBytes(csv));
         ImportPlan plan = new(list, []);
-        plan.Errors.Concat(list.Warnings).Select(each => each.Text).Concat(list.Notes).Should().BeEmpty(csv);
+        plan.Errors.Concat(list.Questions).Select(each => each.Text).Concat(list.Notes).Should().BeEmpty(csv);
         return plan.Members;
     }
 

@@ -71,7 +71,7 @@ public sealed class MemberListTests
     [InlineData("name,balance\nann,5\n,5\n", "*may be a total*")]
     [InlineData("name,balance\nann,5.00\nbob,12", "*cut off*")]
     public void A_doubtful_list_has_a_warning(string csv, string warning) =>
-        Read(csv).Warnings.Should().ContainSingle().Which.Text.Should().Match(warning);
+        Read(csv).Questions.Should().ContainSingle().Which.Text.Should().Match(warning);
 
     [Fact]
     public void Titles_totals_other_columns_and_other_spellings_change_nothing()
@@ -83,14 +83,14 @@ public sealed class MemberListTests
 
         list.Rows.Should().BeEquivalentTo(
             Read(Club.Members.Replace("20,,club", "20,,")).Rows.Skip(1), options => options.Excluding(row => row.Line));
-        list.Errors.Concat(list.Warnings).Should().BeEmpty();
+        list.Errors.Concat(list.Questions).Should().BeEmpty();
         list.Notes.Should().HaveCount(3);
     }
 
     [Fact]
-    public void A_display_name_in_a_guessed_encoding_is_shown_for_confirmation() =>
-        MemberList.Parse(Encoding.Latin1.GetBytes(Club.Members)).Warnings.Should().ContainSingle()
-            .Which.Text.Should().Contain("'María García'");
+    public void A_list_in_another_encoding_is_refused_with_its_line() =>
+        Assert.Throws<InvalidDataException>(() => MemberList.Parse(Encoding.Latin1.GetBytes(Club.Members)))
+            .Message.Should().Be("line 3 is not UTF-8 text. Save it as 'CSV UTF-8'.");
 
     [Fact]
     public void Members_guardians_and_display_names_are_limited()

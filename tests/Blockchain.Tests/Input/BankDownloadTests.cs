@@ -30,9 +30,9 @@ public sealed class BankDownloadTests
     [InlineData("Alındı", "ALINDI", true)]
     [InlineData("Groß", "GROSS", true)]
     [InlineData("Ödendi", "İptal", false)]
-    public void A_value_that_may_differ_only_in_case_is_a_doubt(string chosen, string other, bool isDoubt) =>
+    public void A_value_that_may_differ_only_in_case_is_a_question(string chosen, string other, bool asks) =>
         Parse($"to,key,amount,x\nann,a,1,{chosen}\nbob,b,2,{other}\n", new(Where: [$"x={chosen}"]))
-            .Doubts.Select(doubt => doubt.Line).Should().Equal(isDoubt ? [3] : []);
+            .Questions.Select(question => question.Line).Should().Equal(asks ? [3] : []);
 
     [Fact]
     public void Right_to_left_text_is_isolated_from_the_cells_after_it()

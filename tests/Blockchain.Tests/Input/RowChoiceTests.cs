@@ -100,6 +100,6 @@ public sealed class RowChoiceTests : IDisposable
         MemberList list = MemberList.Parse(System.Text.Encoding.UTF8.GetBytes(csv), options);
 
         string.Join(", ", list.Rows.Select(row => $"{row.Name} {row.Balance}")).Should().Be(members);
-        list.Warnings.Any().Should().Be(warns);
+        list.Questions.Any().Should().Be(warns);
     }
 }

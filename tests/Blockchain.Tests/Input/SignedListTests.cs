@@ -101,9 +101,9 @@ public sealed class SignedListTests : IDisposable
         };
 
         AmountList.Parse(
-            "to,amount,date\nann,30,2026-05-01\nann,30,2026-05-02\nann,-30,2026-05-09\nann,-30,2026-05-09\n"u8,
+            [.. "to,amount,date\nann,30,2026-05-01\nann,30,2026-05-02\nann,-30,2026-05-09\nann,-30,2026-05-09\n"u8],
             ListLayout.Deposits, new ListOptions { Sign = "+", KeyPrefix = "k" }, ledger)
-            .Doubts.Single().Rows.Should().HaveCount(returned);
+            .Returned.Should().HaveCount(returned);
     }
 
     [Theory]

@@ -101,14 +101,14 @@ public sealed class UnusedColumnTests
     [InlineData("pay-grade-column.csv", "5.00 6.00")]
     [InlineData("pay-egyptian-pounds.csv", "5.00 6.00")]
     [InlineData("pay-surname.csv", "5.00")]
-    public void An_ordinary_column_raises_no_doubt(string file, string amounts)
+    public void An_ordinary_column_raises_no_question(string file, string amounts)
     {
         byte[] content = File.ReadAllBytes(InMemoryPayer.Fixture($"lists/{file}"));
 
         AmountList list = AmountList.Parse(content, ListLayout.Payments);
 
-        list.Rows.Select(row => row.Error ?? row.Warning ?? $"{row.Entry!.Amount}").Should().Equal(amounts.Split(' '));
-        list.Warnings.Should().BeEmpty();
+        list.Rows.Select(row => row.Error ?? row.Question ?? $"{row.Entry!.Amount}").Should().Equal(amounts.Split(' '));
+        list.Questions.Should().BeEmpty();
     }
 
     [Theory]

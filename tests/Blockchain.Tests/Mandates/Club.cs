@@ -36,6 +36,14 @@ internal sealed class Club(Site site) : IAsyncDisposable
     public async Task<string> RunAsync(
         string name, string commands, int exit = 0, bool json = false, string? answer = null)
     {
+        (int actual, string output) = await TryAsync(name, commands, json, answer);
+        actual.Should().Be(exit, output);
+        return output;
+    }
+
+    public async Task<(int Exit, string Output)> TryAsync(
+        string name, string commands, bool json = false, string? answer = null)
+    {
         await this[name].Session.SyncAsync();
         using StringReader input = new(commands);
         using StringWriter output = new();
@@ -46,8 +54,7 @@ internal sealed class Club(Site site) : IAsyncDisposable
         Task<int> running = answer is null
             ? new LocalTarget(this[name].Session, script, TimeProvider.System).RunScriptAsync(default)
             : script.RunAsync(new RemoteTarget(site.PathOf($"clients/{name}"), script, json, null), default);
-        (await running).Should().Be(exit, output.ToString());
-        return output.ToString();
+        return (await running, output.ToString());
     }
 
     public ValueTask DisposeAsync() => site.DisposeAsync();

@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using System.Text;
 using Blockchain.Browser;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Csv;
 using Blockchain.Host.Keys;
 
 namespace Blockchain.Tests.Tabs;
@@ -67,14 +66,6 @@ public sealed class PlatformContractTests
         using ECDsa otherCurve = ECDsa.Create(ECCurve.NamedCurves.nistP384);
         Assert.Throws<CryptographicException>(
             () => new ManagedEcdsa().ImportFromPem(otherCurve.ExportPkcs8PrivateKeyPem()));
-    }
-
-    [Fact]
-    public void Windows_1252_is_decoded_as_by_the_code_page()
-    {
-        byte[] all = [.. Enumerable.Range(0, 256).Select(each => (byte)each)];
-
-        ListText.DecodeAssumed(all).Should().Be(CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetString(all));
     }
 
     private static EcdsaP256 SchemeOf(bool isTab) => new()

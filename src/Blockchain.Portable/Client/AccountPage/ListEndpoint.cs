@@ -32,7 +32,7 @@ internal static class ListEndpoint
         bool dryRun = reviewed is null;
         ListOptions options = OptionsOf(request);
         SheetColumns sheet = new(
-            ListText.Decode(content).Text, TransferList.LayoutOf(collect), options,
+            ListText.Decode(content), TransferList.LayoutOf(collect), options,
             request.Parameter<bool>("byPosition") == true);
         ListAnswer unread = new([], [], [], "0.00", []) { Columns = dryRun ? sheet.Describe() : [] };
         if (sheet.Missing is [_, ..] missing)
@@ -59,10 +59,9 @@ internal static class ListEndpoint
         BatchOrder order = new(list.Rows)
         {
             IsCollection = collect,
-            IsStrict = true,
             DryRun = dryRun,
             Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: allowSimilar) { Terms = ListTerms.Page },
-            Warnings = list.Warnings,
+            Questions = list.Questions,
             Paying = plan =>
             {
                 if (BatchPlan.Sum(plan.Unpaid) > reviewed)
@@ -83,7 +82,7 @@ internal static class ListEndpoint
         {
             Columns = unread.Columns,
             Remarks = list.Columns.Remarks.ConvertAll(remark => remark.Text),
-            Doubts = result.Plan.Warnings.Lines,
+            Doubts = result.Plan.Questions.Lines,
         };
         return ApiResponse.Ok(dryRun ? await MarkTwinsAsync(answer, result.Plan, collect, op) : answer);
     }
@@ -149,7 +148,7 @@ internal static class ListEndpoint
             CopyLevel.Stale => ["This comes from your own records. The bank could not be asked."],
             _ => [],
         };
-        string[] warnings = [.. list.Notes, .. plan.Warnings.Lines, .. stale];
+        string[] warnings = [.. list.Notes, .. plan.Questions.Lines, .. plan.Notes.Lines, .. stale];
         if (result.FaultOf("the list") is { } fault)
         {
             return new(fault.Causes, warnings, [], "0.00", []);

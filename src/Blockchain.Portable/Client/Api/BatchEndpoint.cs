@@ -121,7 +121,7 @@ internal static class BatchEndpoint
             ?? transfers.Find(each => each.Status == "ABORT")
             ?? transfers.Find(each => each.Status is not ("SUCCESS" or "FORGIVEN"));
         string status = deciding?.Status ?? "SUCCESS";
-        PaymentBatch batch = new(status, transfers, plan.Warnings.Lines);
+        PaymentBatch batch = new(status, transfers, plan.Notes.Lines);
         return new ApiResponse(status == "PENDING" ? 202 : 200, batch);
     }
 }

@@ -8,16 +8,22 @@ namespace Blockchain.Client.Application;
 /// <param name="Line">Its line in the source, from 1.</param>
 /// <param name="Order">Null if the row could not be read.</param>
 /// <param name="Error">Why it must not be paid. Does not apply to an order that the ledger has already paid.</param>
-/// <param name="Warning">Why it might not mean what it says.</param>
+/// <param name="Question">Why it, and so the list, might not mean what it says.</param>
 /// <param name="From">The client's own account, if the row names one.</param>
 internal sealed record BatchRow(
-    int Line, TransferOrder? Order, string? Error = null, string? Warning = null, string? From = null)
+    int Line, TransferOrder? Order, string? Error = null, string? Question = null, string? From = null)
 {
     /// <inheritdoc cref="ListRow.KeyUsedOn"/>
     public string? KeyUsedOn { get; init; }
 
-    /// <inheritdoc cref="ListRow.IsUncertain"/>
-    public bool IsUncertain { get; init; }
+    /// <inheritdoc cref="ListRow.Uncertainty"/>
+    public string? Uncertainty { get; init; }
+
+    /// <inheritdoc cref="ListRow.Note"/>
+    public string? Note { get; init; }
+
+    /// <summary>Says that another row may take it back; null if none does.</summary>
+    public string? Returned { get; init; }
 }
 
 /// <summary>A list to pay.</summary>
@@ -32,15 +38,16 @@ internal sealed record BatchOrder(IReadOnlyList<BatchRow> Rows)
     /// <summary>Whether to collect rows that are held or forgiven.</summary>
     public bool OverridesHolds { get; init; }
 
-    /// <summary>Whether any transfer since a collection failed holds it, however small.</summary>
-    public bool IsStrict { get; init; }
+    /// <summary>Whether a row is held if it may be returned, or partly paid by hand. That is so until those questions
+    /// are answered.</summary>
+    public bool IsStrict { get; init; } = true;
 
     public bool DryRun { get; init; }
 
     public KeyLookalikes Lookalikes { get; init; } = KeyLookalikes.Typed;
 
-    /// <summary>Doubts about the whole list. Unlike those about a row, they stand whichever rows are paid.</summary>
-    public IReadOnlyList<(int Line, string Text)> Warnings { get; init; } = [];
+    /// <summary>Questions about the whole list. Unlike those about a row, they stand whichever rows are paid.</summary>
+    public IReadOnlyList<(int Line, string Text)> Questions { get; init; } = [];
 
     /// <summary>Whether to pay nothing of a valid list, so that the user can be asked.</summary>
     public Func<BatchPlan, bool> NeedsConfirmation { get; init; } = static _ => false;
@@ -63,8 +70,8 @@ internal enum BatchStatus
     Cancelled,
     Refused,
 
-    /// <summary>A failed collection that its payer may have paid by hand since, or a row whose key may be that of
-    /// another.</summary>
+    /// <summary>A failed collection that its payer may have paid by hand since, a row whose key may be that of
+    /// another, or one that the list may take back.</summary>
     Held,
     Forgiven,
 }
@@ -88,6 +95,9 @@ internal sealed record BatchItem(int Line, TransferOrder Order, Transfer Transfe
     public string? Reason => Refusal ?? Outcome?.Reason();
 
     public string? Note { get; init; }
+
+    /// <summary>Whether it is held only because the order <see cref="BatchOrder.IsStrict"/>.</summary>
+    public bool AwaitsAnswer { get; init; }
 
     /// <summary>Whether it is submitted although it will abort, so that the chain records its first failure.</summary>
     public bool RecordsFailure { get; init; }
@@ -148,7 +158,8 @@ internal sealed record BatchFault(string Summary, IReadOnlyList<string> Rows)
 
 /// <summary>A list checked against the ledger. It may be paid only if it has no errors.</summary>
 /// <param name="Available">What the account can spend once the pending rows are paid.</param>
-internal sealed record BatchPlan(IReadOnlyList<BatchItem> Items, Findings Errors, Findings Warnings, Money Available)
+internal sealed record BatchPlan(
+    IReadOnlyList<BatchItem> Items, Findings Errors, Findings Questions, Findings Notes, Money Available)
 {
     /// <summary>The rows whose keys are new.</summary>
     public IEnumerable<BatchItem> Unpaid => Items.Where(item => item.Status == BatchStatus.Ready);

@@ -8,17 +8,19 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Client.Application;
 
 /// <summary>Checks every row of a list against the ledger and against the other rows.</summary>
-internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes lookalikes)
+internal sealed class BatchPlanner(IdempotencyResolver keys, BatchOrder batch)
 {
     /// <summary>Work on the event loop is split, because it must keep sending heartbeats.</summary>
     public const int RowsPerTurn = 8_192;
 
-    private readonly ListChecker _checker = new(lookalikes.FormOf, lookalikes.Confirmed);
+    private readonly ListChecker _checker =
+        new(batch.Lookalikes.FormOf, batch.Lookalikes.Confirmed, batch.Lookalikes.Terms);
+
     private readonly List<BatchItem> _items = [];
 
     public static async Task<BatchPlan> PlanAsync(BatchOrder order, IClientSession session, IdempotencyResolver keys)
     {
-        BatchPlanner planner = new(keys, order.Lookalikes);
+        BatchPlanner planner = new(keys, order);
         ListChecker checker = planner._checker;
         IReadOnlyList<BatchRow> rows = order.Rows;
         if (order.IsAtomic && rows.Count > Limits.AtomicTransfers)
@@ -28,7 +30,7 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
                 $"an atomic batch has at most {Limits.AtomicTransfers} transfers; this one has {rows.Count}."));
         }
 
-        checker.Warnings.AddRange(order.Warnings);
+        checker.Questions.AddRange(order.Questions);
         foreach (BatchRow[] chunk in rows.Chunk(RowsPerTurn))
         {
             await session.ReadAsync(process =>
@@ -46,12 +48,18 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
             {
                 CollectionCheck collections = new(process, session.Internals.Owed, keys);
                 collections.Mark(planner._items, order);
-                checker.Warnings.AddRange(collections.Warnings);
+                checker.Notes.AddRange(collections.Notes);
             }
 
             return planner.Available(process.Ledger, process.Id);
         });
-        return new BatchPlan(planner._items, Findings.Of(checker.Errors), Findings.Of(checker.Warnings), available);
+
+        // An atomic batch cannot leave a row out.
+        checker.Errors.AddRange(planner._items.Where(item => order.IsAtomic && item.Status == BatchStatus.Held)
+            .Select(item => (item.Line, item.Refusal!)));
+        return new BatchPlan(
+            planner._items, Findings.Of(checker.Errors), Findings.Of(checker.Questions), Findings.Of(checker.Notes),
+            available);
     }
 
     /// <summary>The accounts that a list can name and, if it derives its keys, the keys in use.</summary>
@@ -82,10 +90,9 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
     private static BatchItem Repeat(BatchRow row, KeyUse use)
     {
         BatchItem item = new(row.Line, row.Order!, use.First!, BatchStatus.Pending, null) { IsReplay = true };
-        if (row.IsUncertain)
+        if (row.Uncertainty is { } reason)
         {
-            string note = $"this or an equal row was booked on {row.KeyUsedOn}";
-            return item with { Status = BatchStatus.Held, Note = note };
+            return item with { Status = BatchStatus.Held, Refusal = reason };
         }
 
         return use.Block is null
@@ -108,20 +115,28 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
             return;
         }
 
-        OrderCheck check = OrderCheck.Of(order, process, keys, lookalikes);
+        OrderCheck check = OrderCheck.Of(order, process, keys, batch.Lookalikes);
         _checker.Check(new RowFacts(row.Line, order.Key)
         {
             AccountError = CheckOwnAccount(row, check.Transfer, process),
+            Terms = (check.Transfer.From, check.Transfer.To, order.Amount),
             IsRepeat = check.Key.IsRetry,
             Error = process.Ledger.Find(check.Transfer.To) is { IsClosed: true } payee
                 ? $"the account of {payee.Name} is closed."
                 : row.Error ?? check.Rejection?.Summary,
-            Warning = row.Warning,
-            KeyWarning = check.Warning,
-            AccountWarning = check.PayeeWarning,
+            Question = row.Question,
+            Note = RowReader.Join(row.Note, check.PayeeWarning),
+            KeyNote = check.Warning,
         });
-        _items.Add(check.Key.IsRetry
-            ? Repeat(row, check.Key)
-            : new BatchItem(row.Line, order, check.Transfer, BatchStatus.Ready, null));
+        if (check.Key.IsRetry && row.Returned is { } late)
+        {
+            _checker.Notes.Add((row.Line, $"this row is booked already, but {late}"));
+        }
+
+        BatchItem item = new(row.Line, order, check.Transfer, BatchStatus.Ready, null);
+        _items.Add(check.Key.IsRetry ? Repeat(row, check.Key)
+            : batch.IsStrict && row.Returned is { } reason
+                ? item with { Status = BatchStatus.Held, Refusal = reason, AwaitsAnswer = true }
+            : item);
     }
 }

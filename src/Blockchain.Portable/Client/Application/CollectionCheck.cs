@@ -15,7 +15,7 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
     private LedgerState Ledger => process.Ledger;
 
     /// <summary>About rows that <see cref="Mark"/> has left ready.</summary>
-    public List<(int Line, string Text)> Warnings { get; } = [];
+    public List<(int Line, string Text)> Notes { get; } = [];
 
     /// <summary>Whether an order is a new collection with a key, or takes the key of an unpaid one.</summary>
     public static bool Concerns(OrderCheck check, ClientProcess process) =>
@@ -74,7 +74,7 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
             items[i] = outcome == Outcome.Success ? items[i] : Abort(items[i], outcome);
             if (outcome == Outcome.Success && !order.OverridesHolds && DescribeSent(items[i].Transfer) is { } sent)
             {
-                Warnings.Add((items[i].Line, $"this row may be partly paid: {sent}. --strict skips such rows."));
+                Notes.Add((items[i].Line, $"this row may be partly paid: {sent}."));
             }
         }
     }
@@ -134,7 +134,8 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
 
         if (FindRowHold(item.Transfer, order) is { } cause)
         {
-            return item with { Status = BatchStatus.Held, Refusal = cause };
+            bool isPartial = FindRowHold(item.Transfer, order with { IsStrict = false }) is null;
+            return item with { Status = BatchStatus.Held, Refusal = cause, AwaitsAnswer = isPartial };
         }
 
         if (FindLookalike(item.Transfer, order.Lookalikes) is { } key)

@@ -9,15 +9,10 @@ namespace Blockchain.Client.Csv;
 /// <param name="Notes">Which parts of the file are ignored.</param>
 internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<string> Notes)
 {
-    /// <summary>Why the list may be incomplete, and the doubts about it. A client treats both alike.</summary>
-    public IReadOnlyList<(int Line, string Text)> Warnings { get; private init; } = [];
-
-    /// <summary>How many of the <see cref="Warnings"/> a script is only warned of, even at a terminal.</summary>
-    public int Unasked { get; private init; }
+    /// <inheritdoc cref="AmountList.Questions"/>
+    public IReadOnlyList<(int Line, string Text)> Questions { get; private init; } = [];
 
     public UnusedColumns Columns { get; private init; } = new();
-
-    public bool HasDisplayNames { get; private init; }
 
     public static ListLayout LayoutOf(bool isCollection) => isCollection ? ListLayout.Collections : ListLayout.Payments;
 
@@ -36,19 +31,19 @@ internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<
     public static TransferList Parse(byte[] content, bool isCollection = false, ListOptions? options = null) =>
         Of(AmountList.Parse(content, LayoutOf(isCollection), options ?? ListOptions.None, ListLedger.Empty));
 
-    private static TransferList Of(AmountList list) => new([.. list.Rows.Select(ToBatchRow)], list.Notes)
+    private static TransferList Of(AmountList list)
     {
-        Warnings = [.. list.Warnings, .. list.Doubts.Select(doubt => doubt.Message)],
-        Unasked = list.Doubts.Count(doubt => !doubt.AsksScripts),
-        Columns = list.Columns,
-        HasDisplayNames = list.Rows.Any(row => row.Entry?.DisplayName is not null),
-    };
+        Dictionary<int, string> returned = list.Returned.ToDictionary(hold => hold.Line, hold => hold.Text);
+        return new([.. list.Rows.Select(ToBatchRow)], list.Notes) { Questions = list.Questions, Columns = list.Columns };
 
-    private static BatchRow ToBatchRow(ListRow row) => new(
-        row.Line, row.Entry is { } entry ? new TransferOrder(entry.Party, entry.Amount, entry.Memo, entry.Key) : null,
-        row.Error, RowReader.Join(row.Warning, row.Doubt), row.Entry?.Own)
-    {
-        KeyUsedOn = row.KeyUsedOn,
-        IsUncertain = row.IsUncertain,
-    };
+        BatchRow ToBatchRow(ListRow row) => new(
+            row.Line, row.Entry is { } cells ? new(cells.Party, cells.Amount, cells.Memo, cells.Key) : null, row.Error,
+            row.Question, row.Entry?.Own)
+        {
+            KeyUsedOn = row.KeyUsedOn,
+            Uncertainty = row.Uncertainty,
+            Note = row.Note,
+            Returned = returned.GetValueOrDefault(row.Line),
+        };
+    }
 }

@@ -47,9 +47,6 @@ public abstract record Command
         Transfer transfer => Requirement.Transfer.OrDryRun(transfer.DryRun),
         Place place => place.Order.Requirement.OrDryRun(place.DryRun),
         Pay pay => Requirement.List.OrDryRun(pay.DryRun),
-
-        // A probe decides whether the user is asked, so it needs the same copy as the retry itself.
-        CollectOwed { IsProbe: true } => Requirement.Retry with { Needs = Needs.Bank },
         CollectOwed retry => Requirement.Retry.OrDryRun(retry.DryRun),
         Balance or Balances => Requirement.Balance,
         All => Requirement.Overview,
@@ -92,19 +89,22 @@ public abstract record Command
         /// <summary>Have the ledger pay all rows or none.</summary>
         public bool Atomic { get; init; }
 
-        /// <summary>Pay without asking, despite warnings.</summary>
+        /// <summary>Accept the list as it is read. Held rows stay held.</summary>
         public bool Yes { get; init; }
 
         /// <summary>Treat a key as new although it may be a used one that a spreadsheet has reformatted.</summary>
         public bool AllowSimilar { get; init; }
 
-        /// <summary>Pay nothing if a row has a warning.</summary>
+        /// <summary>Never ask.</summary>
         public bool Strict { get; init; }
 
         /// <summary>Whether it is <c>collect FILE</c>.</summary>
         internal bool IsCollection { get; init; }
 
-        /// <summary>The bytes of the file, once they have been read.</summary>
+        /// <summary>The value of <c>--encoding</c>; null for UTF-8.</summary>
+        internal string? Encoding { get; init; }
+
+        /// <summary>The file as UTF-8, once it has been read.</summary>
         internal byte[]? Content { get; set; }
 
         internal ListOptions Options { get; init; } = ListOptions.None;
@@ -123,11 +123,7 @@ public abstract record Command
     internal sealed record Owed(string? Forgive = null, bool Dismiss = false) : Command;
 
     /// <summary>Retry the unpaid collection with a key, or with null all of them.</summary>
-    internal sealed record CollectOwed(string? Key, bool DryRun, bool Strict = false) : Command
-    {
-        /// <summary>Whether it is a dry run whose answer the caller reads as JSON, and does not show.</summary>
-        public bool IsProbe { get; init; }
-    }
+    internal sealed record CollectOwed(string? Key, bool DryRun, bool Strict = false) : Command;
 
     /// <summary>Turn the trace on or off; null only shows the setting.</summary>
     internal sealed record Trace(bool? On) : Command;

@@ -15,29 +15,30 @@ namespace Blockchain.Client.Prompt;
 internal sealed class ListCommand(Operation op, Action<string>? notice, Action<HashSet<string>>? listed)
 {
     private const int LongList = 1_000;
+    private const string Remedy = "Correct it, or add --yes if it is right as it is read.";
 
-    // After a longer plan, the warnings above it are repeated.
+    // After a longer plan, the questions above it are repeated.
     private const int RowsOnScreen = 15;
 
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "pay", [], "FILE.csv [--atomic] [--dry-run] [--strict] [--yes] [--allow-similar]",
         "pay a list of transfers", OrderSyntax.MemoOptions, Read,
         "The columns are to, amount, key and memo. --atomic pays all rows or none, --dry-run only checks, "
-            + "--strict refuses a doubtful list, and --yes accepts it. --allow-similar pays rows whose keys resemble "
-            + "earlier ones (17 and 0017, INV-1 and inv-1) without a warning. For a sheet with other headings, "
+            + "--yes accepts the list as it is read, and --strict never asks. --allow-similar pays rows whose keys "
+            + "resemble earlier ones (17 and 0017, INV-1 and inv-1). For a sheet with other headings, "
             + "--column ROLE=HEADING chooses a column, --where HEADING=VALUE keeps only some rows, --ignore HEADING "
             + "says that a column does not matter, and --key PREFIX derives the keys. A position such as #3 can "
             + "replace a heading. --sign positive or --sign negative keeps only such amounts, without their sign. "
-            + "--strict-columns refuses any other unused column.") with
+            + "--strict-columns refuses any other unused column. --encoding NAME reads a file that is not UTF-8.") with
     {
         FileOptions = OptionsOf(isCollection: false),
     };
 
     public static OptionSet OptionsOf(bool isCollection) =>
-        new([ListSyntax.Key, ListSyntax.Sign, .. ListSyntax.Repeatable],
+        new([ListSyntax.Key, ListSyntax.Sign, ListSyntax.Encoding, .. ListSyntax.Repeatable],
             [.. FlagsOf(isCollection), ListSyntax.StrictColumns]);
 
-    /// <summary>The part that runs where the user is: reads the file once, and asks about any warnings.</summary>
+    /// <summary>The part that runs where the user is: reads the file once, and asks any questions.</summary>
     /// <param name="run">Runs the command, in this process or in a running client.</param>
     /// <param name="dialog">Null if nobody is there to ask.</param>
     public static async Task<Reply> LoadAndRunAsync(
@@ -46,14 +47,14 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
         try
         {
             // Kept in the command, because a pipe cannot be read again if the command has to be retried.
-            pay.Content ??= await Task.Run(() => ListFile.Read(pay.File), cancellation).WaitAsync(cancellation);
+            pay.Content ??= await Task.Run(() => Load(pay), cancellation).WaitAsync(cancellation);
         }
         catch (InvalidDataException error)
         {
             return Unusable(pay, error);
         }
 
-        if (dialog is null || pay.Yes)
+        if (dialog is null || pay.Yes || pay.Strict)
         {
             return await run(pay);
         }
@@ -62,7 +63,7 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
             pay.Options, chosen => TransferList.Parse(pay.Content, pay.IsCollection, chosen).Columns);
         pay = pay with { Options = options, Answers = answers };
         return await Confirmation.AskAsync(
-            attendance => run(pay with { Attendance = attendance }), dialog, "pay anyway?");
+            attendance => run(pay with { Attendance = attendance }), dialog, $"{NameOf(pay)} anyway?");
     }
 
     /// <summary>Checks every row, and pays those that were not paid before.</summary>
@@ -72,7 +73,7 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
         try
         {
             list = await TransferList.ReadAsync(
-                op, pay.Content ?? ListFile.Read(pay.File), pay.IsCollection, pay.Options, pay.AllowSimilar);
+                op, pay.Content ?? Load(pay), pay.IsCollection, pay.Options, pay.AllowSimilar);
         }
         catch (InvalidDataException error)
         {
@@ -94,22 +95,14 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
             return Replies.Of(rejection);
         }
 
-        if (ActionOn(pay, list, plan) == QuestionAction.Stop)
-        {
-            return Refuse($"{pay.File} has warnings, which --strict does not accept: {nothing}");
-        }
-
         if (result.IsUnconfirmed)
         {
-            if (IsUnconfirmed(pay, list, plan))
-            {
-                Tell(ListReport.Render(plan, [], wording, pay).Lines);
-                Tell(plan.Items.Count > RowsOnScreen ? plan.Warnings.Lines.Select(line => $"warning: {line}") : []);
-            }
-
-            Tell([Summary(plan)]);
-            string advice = pay.Attendance == Attendance.Attended ? "" : " If these are the right accounts, add --yes.";
-            return Confirmation.Needed($"{pay.File} was not confirmed; {nothing}{advice}");
+            Tell(ListReport.Render(plan, [], wording, pay).Lines);
+            Tell(plan.Items.Count > RowsOnScreen ? QuestionsOf(pay, plan).Select(line => $"warning: {line}") : []);
+            Tell([Summary(plan), .. ListReport.DescribeAnswer(plan, ActionOf(pay))]);
+            return ActionOf(pay) == QuestionAction.Ask
+                ? Confirmation.Needed($"{pay.File} was not confirmed; {nothing}")
+                : Refuse([.. QuestionsOf(pay, plan), $"{pay.File} is ambiguous: {nothing} {Remedy}"]);
         }
 
         if (result.IsPending)
@@ -120,41 +113,40 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
                     + "the bank again. Repeat the command then to see their results; nothing is paid twice.");
         }
 
-        return ListReport.Render(plan, [.. WarningsOf(pay, list, plan)], wording, pay);
+        Reply reply = ListReport.Render(plan, [.. NotesOf(list, plan), .. QuestionsOf(pay, plan)], wording, pay);
+        return pay.DryRun && !pay.Yes && QuestionsOf(pay, plan).Any()
+            ? reply with { Exit = ExitCode.Failed, Lines = [.. reply.Lines, $"{pay.File} is ambiguous. {Remedy}"] }
+            : reply;
     }
 
-    // Here every warning is treated as a doubt.
-    private static QuestionAction ActionOn(Command.Pay pay, TransferList list, BatchPlan plan)
-    {
-        bool mayAsk = !pay.IsScripted || plan.Warnings.Count > list.Unasked;
-        return plan.Warnings.Count > 0 || pay.Doubt != null
-            ? new QuestionPolicy(pay.Strict, mayAsk ? pay.Attendance : Attendance.Unattended).Action
-            : QuestionAction.Proceed;
-    }
+    private static byte[] Load(Command.Pay pay) => ListText.ToUtf8(ListFile.Read(pay.File), pay.Encoding);
 
-    private static IEnumerable<string> WarningsOf(Command.Pay pay, TransferList list, BatchPlan plan) =>
-        list.Notes.Concat(plan.Warnings.Lines).Append(pay.Doubt).OfType<string>();
+    private static QuestionAction ActionOf(Command.Pay pay) =>
+        new QuestionPolicy(pay.Strict, pay.Yes ? Attendance.Confirmed : pay.Attendance).Action;
 
-    private static bool IsUnconfirmed(Command.Pay pay, TransferList list, BatchPlan plan) =>
-        ActionOn(pay, list, plan) == QuestionAction.Ask
-            || (pay.Attendance == Attendance.Unattended && list.HasDisplayNames && !pay.Yes);
+    private static IEnumerable<string> QuestionsOf(Command.Pay pay, BatchPlan plan) =>
+        plan.Questions.Lines.Append(pay.Doubt).OfType<string>();
+
+    private static IEnumerable<string> NotesOf(TransferList list, BatchPlan plan) => list.Notes.Concat(plan.Notes.Lines);
 
     private BatchOrder OrderOf(Command.Pay pay, TransferList list) => new(list.Rows)
     {
         IsAtomic = pay.Atomic,
         IsCollection = pay.IsCollection,
-        IsStrict = pay.Strict,
+
+        // Only a person who has seen the held rows releases them.
+        IsStrict = pay.Attendance != Attendance.Confirmed,
         DryRun = pay.DryRun,
         Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: pay.AllowSimilar),
-        Warnings = list.Warnings,
-        NeedsConfirmation = plan => ActionOn(pay, list, plan) == QuestionAction.Stop || IsUnconfirmed(pay, list, plan)
-            || (pay.Attendance == Attendance.Attended && list.Columns.Remarks.Count > 0 && plan.Submitted.Any()),
+        Questions = list.Questions,
+        NeedsConfirmation = plan => ActionOf(pay) != QuestionAction.Proceed
+            && (QuestionsOf(pay, plan).Any() || ListReport.DescribeAnswer(plan, ActionOf(pay)) is [_, ..]),
         Checked = plan =>
         {
             if (pay.Attendance != Attendance.Confirmed)
             {
-                Tell(WarningsOf(pay, list, plan).Select(warning => $"warning: {warning}"));
-                Tell(list.Columns.RemarkLines);
+                Tell([.. NotesOf(list, plan).Select(note => $"note: {note}"), .. list.Columns.RemarkLines]);
+                Tell(QuestionsOf(pay, plan).Select(question => $"warning: {question}"));
             }
         },
         Paying = plan =>
@@ -205,15 +197,10 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
         bool isCollection = command == "collect";
         (Arguments arguments, ListOptions options) =
             ListSyntax.Read(command, words, [ListSyntax.Key], FlagsOf(isCollection));
-        if ((arguments.Fault?.Message ?? ListSyntax.Check(options, TransferList.LayoutOf(isCollection))) is { } error)
+        if ((arguments.Fault?.Message ?? ListSyntax.Check(options, TransferList.LayoutOf(isCollection))
+            ?? ListSyntax.CheckEncoding(arguments)) is { } error)
         {
             return new ParseFault(error);
-        }
-
-        if (arguments.Has("--strict") && arguments.Has("--yes"))
-        {
-            return new ParseFault(
-                $"{command}: --strict refuses a doubtful list and --yes accepts it. Give only one of them.");
         }
 
         if (arguments.Values is not [{ Text: { Length: > 0 } file }])
@@ -231,6 +218,7 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
             Strict = arguments.Has("--strict"),
             AllowSimilar = arguments.Has("--allow-similar"),
             Options = options,
+            Encoding = arguments[ListSyntax.Encoding],
         };
     }
 

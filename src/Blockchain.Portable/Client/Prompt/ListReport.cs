@@ -2,6 +2,7 @@ using Blockchain.Client.Application;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
+using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 
@@ -39,7 +40,7 @@ internal static class ListReport
         IEnumerable<string> owing = plan.Owing
             .Select(owed => $"{wording.Account(owed.Key)} still owes {BatchPlan.Total(owed)}: "
                 + string.Join("; ", owed.Select(item => OwedText.Explain(item.Reason!)).Distinct()));
-        bool hasHolds = items.Any(item => item is { Status: BatchStatus.Held, IsReplay: false });
+        bool hasHolds = pay.IsCollection && items.Any(item => item is { Status: BatchStatus.Held, IsReplay: false });
         owing = hasHolds ? owing.Append(OwedText.HoldAdvice) : owing;
         return new Reply(
             failed ? ExitCode.Failed : ExitCode.Done,
@@ -52,6 +53,15 @@ internal static class ListReport
             Outcomes = [.. items.Select(item => item.Settled).OfType<TransferId>()],
         };
     }
+
+    /// <summary>Tells a person which held rows a yes would book. It is empty if there are none, or nobody is asked.
+    /// </summary>
+    public static string[] DescribeAnswer(BatchPlan plan, QuestionAction action) => action == QuestionAction.Ask
+        && RowFilter.Note(
+            "yes also books the held lines", plan.Items.Where(item => item.AwaitsAnswer).Select(item => item.Line))
+            is { } held
+            ? [$"{held}. To book only the other rows, answer no, and repeat the command with --strict."]
+            : [];
 
     private static string StatusOf(PaymentLine row) =>
         $"{row.Status} {row.Reason}".TrimEnd() + (row.Note is null ? string.Empty : $" ({row.Note})");

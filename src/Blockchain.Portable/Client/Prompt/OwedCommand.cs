@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Blockchain.Client.Application;
 using Blockchain.Host;
 using Blockchain.Host.Csv;
@@ -14,8 +13,8 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
 
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "owed", [], "[forgive KEY|dismiss]", "show what could not be collected", new OptionSet([]), Read,
-        "'collect --owed' retries your failed collections, but skips those that the payer's later transfers cover. "
-            + "With --strict, it skips them after any later transfer. 'collect --owed KEY' collects one anyway, and "
+        "'collect --owed' retries your failed collections, but holds those whose payer has sent you money since. "
+            + "'collect --owed KEY' collects one anyway, and "
             + "'owed forgive KEY' drops it. 'owed dismiss' ends the current notices about collections from your own "
             + "account.");
 
@@ -36,31 +35,15 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
         };
     }
 
-    /// <summary>The part of a retry that runs where the user is: asks about any warnings first.</summary>
+    /// <summary>The part of a retry that runs where the user is: asks about rows that may be partly paid.</summary>
     /// <param name="run">Runs a command, given the text to append to what was typed.</param>
     /// <param name="dialog">Null if nobody is there to ask.</param>
-    public static async Task<Reply> ConfirmAndRunAsync(
-        Command.CollectOwed retry, Func<Command.CollectOwed, string, Task<Reply>> run, ListDialog? dialog)
-    {
-        QuestionPolicy policy = new(retry.Strict, Attendance.Attended);
-        if (dialog is null || policy.Action != QuestionAction.Ask || retry is not { Key: null, DryRun: false })
-        {
-            return await run(retry, string.Empty);
-        }
-
-        Reply plan = await run(retry with { DryRun = true, IsProbe = true }, " --dry-run");
-        if (plan.Json is Host.Http.ProblemDto problem)
-        {
-            return plan with { Lines = $"{problem.Detail}".Split('\n') };
-        }
-
-        // Another process takes the probe for an ordinary dry run, and may answer it from part of the ledger.
-        JsonNode answer = JsonNode.Parse(plan.JsonText)!;
-        bool hasDoubt = answer["warnings"] is JsonArray { Count: > 0 } || answer["incomplete"] is not null;
-        return hasDoubt && !await dialog.ConfirmAsync("collect anyway?")
-            ? Confirmation.Needed("the retry was not confirmed; nothing was collected.")
-            : await run(retry, string.Empty);
-    }
+    public static Task<Reply> ConfirmAndRunAsync(
+        Command.CollectOwed retry, Func<Command.CollectOwed, string, Task<Reply>> run, ListDialog? dialog) =>
+        dialog is null
+            ? run(retry, string.Empty)
+            : Confirmation.AskAsync(
+                attendance => run(retry with { Attendance = attendance }, string.Empty), dialog, "collect anyway?");
 
     public async Task<Reply> RunAsync(Command.Owed command)
     {
@@ -82,13 +65,21 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
 
     public async Task<Reply> RunAsync(Command.CollectOwed command, CancellationToken cancellation)
     {
-        if (await op.PlanRetryAsync(command.Key, command.DryRun, command.Strict) is not { } order)
+        // Naming a row answers the question about it.
+        QuestionAction action =
+            new QuestionPolicy(command.Strict, command.Key is null ? command.Attendance : Attendance.Confirmed).Action;
+        if (await op.PlanRetryAsync(command.Key, command.DryRun, isStrict: action != QuestionAction.Proceed)
+            is not { } order)
         {
             return Replies.Of(OwedOperations.NotOwed(command.Key!));
         }
 
         BankWait wait = op.Wait(notice);
-        order = order with { Paying = plan => listed?.Invoke([.. plan.Submitted.Select(item => item.Order.Key)]) };
+        order = order with
+        {
+            NeedsConfirmation = plan => ListReport.DescribeAnswer(plan, action) is [_, ..],
+            Paying = plan => listed?.Invoke([.. plan.Submitted.Select(item => item.Order.Key)]),
+        };
         BatchResult result = await op.Batches.RunAsync(order, wait, cancellation);
         if (result.FaultOf("the list") is { } fault)
         {
@@ -109,10 +100,16 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
                     + "Unless the client restarts, any not yet sent are first checked for payments by hand.");
         }
 
-        string[] warnings = [.. result.Plan.Warnings.Lines];
-        Array.ForEach(warnings, warning => notice?.Invoke($"warning: {warning}"));
+        string[] notes = [.. result.Plan.Notes.Lines];
+        Array.ForEach(notes, note => notice?.Invoke($"note: {note}"));
         Reply reply = ListReport.Render(
-            result.Plan, warnings, await op.Session.NamesAsync(), new(Option, command.DryRun) { IsCollection = true });
+            result.Plan, notes, await op.Session.NamesAsync(), new(Option, command.DryRun) { IsCollection = true });
+        if (result.IsUnconfirmed)
+        {
+            Array.ForEach([.. reply.Lines, .. ListReport.DescribeAnswer(result.Plan, action)], line => notice?.Invoke(line));
+            return Confirmation.Needed("the retry was not confirmed; nothing was collected.");
+        }
+
         return order.Rows.Count == 0 ? reply with { Lines = [OwedText.Nothing] } : reply;
     }
 

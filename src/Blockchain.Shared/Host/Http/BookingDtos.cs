@@ -10,8 +10,8 @@ namespace Blockchain.Host.Http;
 public sealed record DepositBody(
     string Account, string Amount, string? Memo = null, string? Key = null, bool Confirm = false)
 {
-    /// <summary>Whether to accept a key that differs from an earlier one only in letter case or quotation marks. It is
-    /// omitted when false, because a bank before 0.5.0 refuses it.</summary>
+    /// <summary>Whether to accept a deposit that resembles an earlier one of its account and amount: by its date, or by
+    /// a key that differs only in letter case or quotation marks.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AllowSimilar { get; init; }
 
@@ -41,6 +41,11 @@ public sealed record CloseBody(string Account, bool Confirm = false)
     /// it, and so closes nothing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool DryRun { get; init; }
+
+    /// <summary>Whether to refuse if it would leave a collection unpaid or an account unguarded; true if omitted.
+    /// <c>confirm</c> accepts that too.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Strict { get; init; }
 }
 
 /// <summary>An account after a deposit, a change of its limit, or its closing. The result is on disk.</summary>

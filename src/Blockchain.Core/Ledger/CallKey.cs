@@ -1,0 +1,16 @@
+namespace Blockchain.Core.Ledger;
+
+/// <summary>An idempotency key that a program made up for one call, because its caller gave none. It protects the
+/// retries of that call. The caller does not know it, so it names no bill: the next attempt has another key.</summary>
+internal static class CallKey
+{
+    // The Payments package stands alone, and has its own copy.
+    private const string Prefix = "call:";
+
+    public static string Of(Guid random) => $"{Prefix}{random:N}";
+
+    /// <summary>Whether an order has no key that its caller chose.</summary>
+    public static bool IsUnnamed(string? key) => string.IsNullOrEmpty(key)
+        || (key.StartsWith(Prefix, StringComparison.Ordinal)
+            && Guid.TryParseExact(key.AsSpan(Prefix.Length), "N", out _));
+}
