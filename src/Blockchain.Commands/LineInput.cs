@@ -1,4 +1,3 @@
-using System.Text;
 using System.Threading.Channels;
 using Blockchain.Host;
 using Blockchain.Host.Files;
@@ -44,7 +43,7 @@ public sealed class LineInput : TextReader
 
     /// <summary>Standard input as UTF-8, or UTF-16 with a byte order mark.</summary>
     public static LineInput OfConsole() => new(
-        new StreamReader(Console.OpenStandardInput(), new UTF8Encoding(false)),
+        UserText.Open(Console.OpenStandardInput()),
         Prompting.IsDumbTerminal ? Console.Error : null);
 
     /// <inheritdoc/>

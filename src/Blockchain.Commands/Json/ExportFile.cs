@@ -39,7 +39,9 @@ public sealed class ExportFile(string path) : IDisposable
         }
         catch (FormatFaultException)
         {
-            IsOfAnotherKind = _reader?.ReadAroundFault() is { } text && !HasOwnMember(Encoding.UTF8.GetBytes(text));
+            // An export with a NUL beside each letter needs the advice to save it as UTF-8.
+            IsOfAnotherKind = _reader?.ReadAroundFault() is { } text
+                && !HasOwnMember(Encoding.UTF8.GetBytes(text.Replace("\0", "")));
             return [];
         }
         finally
@@ -111,7 +113,7 @@ public sealed class ExportFile(string path) : IDisposable
                 ExitCode.Usage, $"{path} is a pipe, but this subcommand reads its source twice. Save it to a file.");
         }
 
-        StreamReader text = path == StandardInput ? new(Console.OpenStandardInput()) : UserText.Open(path);
+        StreamReader text = path == StandardInput ? UserText.Open(Console.OpenStandardInput()) : UserText.Open(path);
         _isPipe = !text.BaseStream.CanSeek;
         _lines.Clear();
         return new JsonObjectReader(text);

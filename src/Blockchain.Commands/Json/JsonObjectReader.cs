@@ -1,5 +1,6 @@
 using System.Text;
 using Blockchain.Core.Bytes;
+using Blockchain.Host.Files;
 
 namespace Blockchain.Commands.Json;
 
@@ -142,6 +143,11 @@ public sealed class JsonObjectReader(TextReader text) : IDisposable
         if (previous == '\n' || (previous == '\r' && _next != '\n'))
         {
             _line++;
+        }
+
+        if (UserText.FaultOf(_next, _line) is { } fault)
+        {
+            throw new FormatFaultException(fault);
         }
     }
 }

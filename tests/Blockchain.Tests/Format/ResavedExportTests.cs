@@ -54,6 +54,19 @@ public sealed class ResavedExportTests : IDisposable
         }
     }
 
+    [Theory]
+    [InlineData("latin1", 2)]
+    [InlineData("utf-16", 1)]
+    [InlineData("utf-16BE", 1)]
+    public async Task A_file_that_is_not_UTF_8_and_has_no_byte_order_mark_gets_advice(string encoding, int line)
+    {
+        string[] lines = File.ReadAllLines(Input("ledger.jsonl"));
+        lines[1] = lines[1].Replace("\"memo\":null", "\"memo\":\"März\"");
+
+        (await VerifyAsync(Encoding.GetEncoding(encoding).GetBytes(string.Join('\n', lines))))
+            .Should().Contain(": BAD").And.Contain($"line {line} is not UTF-8 text. Save the file as UTF-8");
+    }
+
     [PythonFact]
     public void The_Python_verifier_agrees()
     {

@@ -23,7 +23,7 @@ internal static class Resaving
         yield return ("BOM, no final newline", Encoding.UTF8.GetBytes('\ufeff' + text.TrimEnd()));
         yield return ("empty lines", Encoding.UTF8.GetBytes("\n" + text.Replace("\n", " \n\n")));
         yield return ("UTF-16", Encoding.Unicode.GetBytes('\ufeff' + text));
-        yield return ("UTF-16 BE without BOM", Encoding.BigEndianUnicode.GetBytes(text));
+        yield return ("UTF-16 BE", Encoding.BigEndianUnicode.GetBytes('\ufeff' + text));
         yield return ("array", Encoding.UTF8.GetBytes($"[{text.TrimEnd().Replace('\n', ',')}]"));
     }
 

@@ -38,6 +38,34 @@ public sealed class UserTextTests : IDisposable
         input.Invoking(lines => lines.ReadLine()).Should().Throw<CliException>().WithMessage("*line 1*UTF-8*");
     }
 
+    [Theory]
+    [InlineData("b\nt bob 1 M\u00e4rz\nb\n")]
+    [InlineData("\u00ef\u00bb\u00bfb\nt bob 1 M\u00e4rz\nb\n")]
+    [InlineData("b\nt bob 1 M\u00c3")]
+    public void A_script_stops_at_the_line_that_is_not_UTF_8(string bytes)
+    {
+        using LineInput input = new(UserText.Open(new MemoryStream(Encoding.Latin1.GetBytes(bytes))));
+
+        input.ReadLine().Should().Be("b");
+        input.Invoking(lines => lines.ReadLine()).Should().Throw<CliException>()
+            .WithMessage("standard input: line 2 is not UTF-8 text. Save the file as UTF-8.");
+    }
+
+    [Theory]
+    [InlineData("latin1")]
+    [InlineData("utf-16")]
+    [InlineData("utf-16BE")]
+    public void A_file_is_refused_if_it_is_not_UTF_8_and_has_no_byte_order_mark(string encoding)
+    {
+        string path = _folder.File("text");
+        File.WriteAllBytes(path, Encoding.GetEncoding(encoding).GetBytes("Jörg 00\n"));
+        const string Advice = "*line 1 is not UTF-8 text. Save the file as UTF-8*";
+
+        path.Invoking(Texts.Invitation).Should().Throw<FormatException>().WithMessage(Advice);
+        path.Invoking(LabFiles.ReadSchedule).Should().Throw<FormatException>().WithMessage(Advice);
+        path.Invoking(SoakRecordings.ReadScenario).Should().Throw<CliException>().WithMessage(Advice);
+    }
+
     [Fact]
     public void A_scenario_may_have_CR_line_endings()
     {

@@ -26,6 +26,7 @@ public sealed class StepRecorderTests : IDisposable
 
     [Theory]
     [InlineData("", "*is empty*")]
+    [InlineData("{\0}\0", "*line 1 is not UTF-8 text. Save the file as UTF-8")]
     [InlineData("hello", "*line 1: invalid JSON*")]
     [InlineData("""{"format":"other"}""", "*line 1: the trace header is missing*")]
     [InlineData("""{"format":"blockchain-steps"}""", "*has version none*")]

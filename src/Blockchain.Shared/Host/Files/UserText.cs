@@ -2,30 +2,35 @@ using System.Text;
 
 namespace Blockchain.Host.Files;
 
-/// <summary>Reads text as editors and shells save it: UTF-8 or UTF-16, with any line ending, from a file or a pipe.
-/// Every read is bounded, since a pipe has no length to check first.</summary>
+/// <summary>Reads text as editors and shells save it: UTF-8, or Unicode with a byte order mark, with any line ending,
+/// from a file or a pipe. Every read is bounded, since a pipe has no length to check first.</summary>
 public static class UserText
 {
-    /// <summary>Opens a file. Bytes that are invalid in its encoding are read as U+FFFD.</summary>
-    public static StreamReader Open(string path)
-    {
-        FileStream file = Directory.Exists(path)
-            ? throw new IOException($"{path} is a directory, not a file.")
-            : new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-        Span<byte> head = stackalloc byte[2];
-        int length = file.CanSeek ? RandomAccess.Read(file.SafeFileHandle, head, 0) : 0;
-        Encoding withoutBom = head[..length] switch
-        {
-            [not 0, 0] => Encoding.Unicode,
-            [0, not 0] => Encoding.BigEndianUnicode,
-            _ => Encoding.UTF8,
-        };
-        return new StreamReader(file, withoutBom, detectEncodingFromByteOrderMarks: true, bufferSize: 1 << 16);
-    }
+    // A noncharacter, so no text contains it.
+    private const char Invalid = '\uffff';
+
+    // A reader decodes ahead, so an exception could not name the line. It keeps this encoding after a UTF-8 byte order
+    // mark only because the encoding has a preamble.
+    private static readonly Encoding Utf8 =
+        Encoding.GetEncoding("utf-8", EncoderFallback.ExceptionFallback, new DecoderReplacementFallback($"{Invalid}"));
+
+    /// <summary>Opens a file, to be read with <see cref="Lines"/> or checked with <see cref="FaultOf"/>.</summary>
+    public static StreamReader Open(string path) => Directory.Exists(path)
+        ? throw new IOException($"{path} is a directory, not a file.")
+        : Open(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
+
+    /// <summary>The same for a stream, which the reader then owns.</summary>
+    public static StreamReader Open(Stream bytes) =>
+        new(bytes, Utf8, detectEncodingFromByteOrderMarks: true, bufferSize: 1 << 16);
+
+    /// <summary>The error for a character that stands for invalid bytes, or for the NUL of a binary file or of UTF-16
+    /// without a byte order mark; null for any other.</summary>
+    public static string? FaultOf(int character, long line) =>
+        character is Invalid or '\0' ? $"line {line} is not UTF-8 text. Save the file as UTF-8" : null;
 
     /// <summary>Reads a whole file, with LF line endings.</summary>
-    /// <exception cref="FormatException">It has more than <paramref name="maxLength"/> characters, or is binary.
-    /// </exception>
+    /// <exception cref="FormatException">It has more than <paramref name="maxLength"/> characters, or is not
+    /// UTF-8.</exception>
     public static string ReadAll(string path, int maxLength)
     {
         using StreamReader reader = Open(path);
@@ -38,8 +43,8 @@ public static class UserText
 
     /// <summary>Yields each line as soon as its LF, CRLF or CR arrives. A byte order mark at the start of a line, as
     /// left by concatenating files, is not part of it.</summary>
-    /// <exception cref="FormatException">A line has more than <paramref name="maxLength"/> characters, or is binary.
-    /// </exception>
+    /// <exception cref="FormatException">A line has more than <paramref name="maxLength"/> characters, or is not
+    /// UTF-8.</exception>
     public static IEnumerable<string> Lines(TextReader reader, int maxLength)
     {
         StringBuilder line = new();
@@ -56,8 +61,8 @@ public static class UserText
                     line.Clear();
                     number++;
                     break;
-                case '\0':
-                    throw new FormatException($"line {number} contains a NUL character. Save the text as UTF-8");
+                case var _ when FaultOf(next, number) is { } fault:
+                    throw new FormatException(fault);
                 default:
                     line.Append(line.Length < maxLength
                         ? (char)next

@@ -56,4 +56,14 @@ public sealed class RollFileTests
 
     private static string VoterIn(string text) =>
         RollFile.Parse(text.Replace("KEY", Key).Split('\n'), "roll").Single().Voter;
+
+    [Fact]
+    public void A_roll_in_another_encoding_is_refused_with_its_line()
+    {
+        using TemporaryFolder folder = new();
+        File.WriteAllBytes(folder.File("roll"), [.. "# Voters\nJ"u8, 0xF6, .. "rg 00\n"u8]);
+
+        folder.File("roll").Invoking(path => RollFile.Read(path)).Should().Throw<CliException>()
+            .WithMessage("*line 2 is not UTF-8 text. Save the file as UTF-8.");
+    }
 }
