@@ -22,7 +22,8 @@ internal static class DownloadReviewer
         // The same bytes get the same keys. The rows of any other download are compared by their dates.
         ListOptions options = body.Options with
         {
-            KeyPrefix = KeyFamily + Convert.ToHexStringLower(SHA256.HashData(body.File)[..DigestBytes]),
+            KeyPrefix = KeyFamily
+                + Convert.ToHexStringLower((body.OriginalHash ?? SHA256.HashData(body.File))[..DigestBytes]),
             Sign = ListSyntax.Positive,
             IsFromPage = true,
             Choices = body.Choices,

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Security.Cryptography;
 using System.Text;
 using Blockchain.Bank.Admin;
 using Blockchain.Commands;
@@ -84,7 +85,8 @@ internal sealed class MoneyRoutes(AdminLink link, DownloadMemory memory, Treasur
 
         DownloadBody body = new(
             request.File, sheet.Options, memory.Choices, request.Accepted, sheet.Choices.Outgoing, request.ExpectTotal,
-            ShortensMemos: sheet.Choices.ShortensMemos);
+            ShortensMemos: sheet.Choices.ShortensMemos,
+            OriginalHash: request.Original is { } original ? SHA256.HashData(original) : null);
         (SheetAnswer columns, DownloadReview? review) =
             await sheet.ReviewAsync(() => bank.Page.ReviewDownloadAsync(body, bank.Stopping));
         if (request.Columns is not null && review is { Findings.Conflicts: [] })

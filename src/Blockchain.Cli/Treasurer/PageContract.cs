@@ -40,8 +40,11 @@ internal sealed record ColumnChoices(
 /// <param name="Columns">Null to use those that are remembered for such a file.</param>
 /// <param name="Choices">They are remembered, so the page sends each only once.</param>
 /// <param name="Reviewed">The digest that the treasurer has confirmed; null for a dry run.</param>
+/// <param name="Original">If the page has converted the file to UTF-8: its bytes before that, which give the keys.
+/// </param>
 internal sealed record DownloadRequest(
-    byte[] File, ColumnChoices? Columns, RowChoices Choices, int[] Accepted, string? ExpectTotal, string? Reviewed);
+    byte[] File, ColumnChoices? Columns, RowChoices Choices, int[] Accepted, string? ExpectTotal, string? Reviewed,
+    byte[]? Original = null);
 
 /// <param name="Reviewed">As in <see cref="DownloadRequest"/>.</param>
 internal sealed record ImportRequest(byte[] File, ColumnChoices? Columns, string? Reviewed);

@@ -41,9 +41,10 @@ internal sealed record SheetBody(byte[] File, ListOptions Options);
 /// <param name="Outgoing">The heading of a separate column for outgoing amounts; null for none.</param>
 /// <param name="ExpectTotal">As in <see cref="DepositListBody"/>.</param>
 /// <param name="IsByHand">Whether it stands for a typed deposit, which need not account for other downloads.</param>
+/// <param name="OriginalHash">If the page has converted the file: the SHA-256 of its bytes before that.</param>
 internal sealed record DownloadBody(
     byte[] File, ListOptions Options, RowChoices Choices, int[] Accepted, string? Outgoing, string? ExpectTotal,
-    bool IsByHand = false, bool ShortensMemos = false);
+    bool IsByHand = false, bool ShortensMemos = false, byte[]? OriginalHash = null);
 
 /// <param name="Line">0 if it is about the whole list.</param>
 internal sealed record LineText(int Line, string Text);

@@ -39,6 +39,9 @@ internal abstract class PageDriver
         await Page.Keyboard.InsertTextAsync(text);
     }
 
+    public Task SetFileAsync(byte[] csv) => Page.GetByLabel("CSV file")
+        .SetInputFilesAsync(new FilePayload { Name = "list.csv", MimeType = "text/csv", Buffer = csv });
+
     /// <summary>Finds an account in the screen's list, and toggles it.</summary>
     public async Task ChooseAsync(string search)
     {

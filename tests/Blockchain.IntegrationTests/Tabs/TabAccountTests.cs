@@ -304,6 +304,7 @@ public sealed class TabAccountTests(Chromium browser)
         await maria.GoAsync("Lists", "Lists");
         await maria.Page.Locator("input[type=file]").SetInputFilesAsync(bank.Office.Sub("l.csv"));
         await maria.Page.GetByLabel("What do you want to do?").SelectOptionAsync("pay");
+        await maria.Page.GetByLabel("Encoding").SelectOptionAsync("windows-1252");
         await maria.PressAsync("Check the list");
         await maria.PressAsync("Pay 2.00");
         await maria.Page.Locator("h2:text-is('Result')").WaitForAsync();

@@ -9,8 +9,7 @@ internal static class TreasurerPage
 {
     public static async Task ChooseFileAsync(this PageDriver page, string csv)
     {
-        await page.Page.GetByLabel("CSV file").SetInputFilesAsync(
-            new FilePayload { Name = "list.csv", MimeType = "text/csv", Buffer = Encoding.UTF8.GetBytes(csv) });
+        await page.SetFileAsync(Encoding.UTF8.GetBytes(csv));
         await page.PressAsync("Check the file");
     }
 

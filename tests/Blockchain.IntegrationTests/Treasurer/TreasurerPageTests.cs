@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json.Nodes;
 using Blockchain.IntegrationTests.AccountPage;
 using Blockchain.IntegrationTests.Support;
@@ -72,6 +74,45 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
         report["accounts"]!.AsArray().Select(each => $"{each!["closingBalance"]}")
             .Should().Equal("0.00", "81.00", "1200.50");
         (await _page.Page.Locator("main img").CountAsync()).Should().Be(0);
+        _page.ExpectNoErrors();
+    }
+
+    [BrowserFact]
+    public async Task A_file_that_is_not_UTF_8_is_converted_and_a_download_keeps_the_keys_of_its_own_bytes()
+    {
+        const string Rows = "Date,To,Amount,Memo\n2026-05-03,Jörg,30.00,März\n";
+        byte[] download = Encoding.Latin1.GetBytes(Rows);
+        await StartAsync();
+        await _page.PressAsync("Book a download");
+        await _page.SetFileAsync(download);
+        await _page.PressAsync("Check the file");
+        await _page.SeeAsync("Choose the file's encoding above");
+        await _page.SelectAsync(("Encoding", "Western European (Windows)"));
+        await _page.SeeAsync("2026-05-03,Jörg,30.00,März");
+        await _page.PressAsync("Check the file");
+        await _page.SelectAsync(("Jörg", "ann"));
+        await _page.CheckAsync("treasurer-encoding");
+        await _page.PressAsync("Continue");
+        await _page.TypeAsync("Real money", "30");
+        await _page.PressAsync("Deposit 30.00");
+        await _page.SeeAsync("Deposited 30.00.");
+        (await _club.RunAsync("export", _club.Address))
+            .Should().Contain($"download-{Convert.ToHexStringLower(SHA256.HashData(download))[..14]}");
+
+        await _page.SetFileAsync(Encoding.Latin1.GetBytes(Rows.PadRight(9 << 20)));
+        await _page.PressAsync("Check the file");
+        await _page.SeeAsync("too large to convert");
+        await _page.SetFileAsync(download);
+        await _page.PressAsync("Check the file");
+        await _page.SeeAsync("1 row: 1 deposited before.");
+
+        await _page.GoAsync("Members", "Members");
+        await _page.PressAsync("Import a sheet");
+        await _page.SetFileAsync(Encoding.Unicode.GetBytes("name,display name\ncy,Cy Young\n"));
+        await _page.SeeAsync("The file is not in this encoding.");
+        await _page.SelectAsync(("Encoding", "Unicode (UTF-16)"));
+        await _page.PressAsync("Check the file");
+        await _page.SeeAsync("Cy Young");
         _page.ExpectNoErrors();
     }
 

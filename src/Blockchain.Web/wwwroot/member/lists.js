@@ -3,6 +3,7 @@ import { cents, money, sum } from "../amounts.js";
 import { count, h, show } from "../dom.js";
 import { Failure, OTHER_ACCOUNT, address, get, upload } from "./api.js";
 import { columnMenus, questionsOf } from "./columns.js";
+import { csvFile } from "./csv-file.js";
 import { lowPayersNote } from "./owed.js";
 import { field, form, hint, input, note, page, section } from "./parts.js";
 import { forgetList, watchList } from "./sent-lists.js";
@@ -10,7 +11,6 @@ import { amount, named, quoted, reason, sentence } from "./words.js";
 
 /** @typedef {import("./types.js").List & import("./columns.js").Sheet} List */
 
-const MAX_BYTES = 16 << 20;
 const MAX_ROWS_SHOWN = 500;
 const RECORDING = "Each row is tried once, so one that can be paid by now is collected.";
 const REPEAT = "Check the same file again to see where it stands. Keep the same columns and any name that you gave the "
@@ -60,7 +60,8 @@ function tally(list) {
 export function listsScreen({ account }) {
     const mode = h("select", {},
         h("option", { value: "collect" }, "Collect from members"), h("option", { value: "pay" }, "Pay members"));
-    const file = input({ type: "file", required: true, accept: ".csv,.tsv,.txt" });
+    const csv = csvFile("Its columns are from (to collect) or to (to pay), amount, key and, optionally, memo. "
+        + "A key, such as ann-2027-01, is paid only once. If your sheet has other columns, you are asked.");
     const similar = input({ type: "checkbox" });
     const byPosition = input({ type: "checkbox" });
     const result = h("div", { class: "stack" });
@@ -83,15 +84,9 @@ export function listsScreen({ account }) {
     }
 
     async function check() {
-        const [collect, chosen, own] = [mode.value === "collect", /** @type {File} */ (file.files?.[0]), ++version];
+        const [collect, chosen, own] = [mode.value === "collect", /** @type {File} */ (csv.file.files?.[0]), ++version];
         show(result);
-        if (chosen.size > MAX_BYTES) {
-            throw new Error("the file is larger than 16 MiB. Split it into shorter lists.");
-        }
-        // A copy, so that what is paid is what was reviewed.
-        const content = new Blob([await chosen.arrayBuffer().catch(() => {
-            throw new Error("the file has changed or moved. Choose it again.");
-        })]);
+        const { content } = await csv.read();
         const query = { collect, allowSimilar: similar.checked, byPosition: byPosition.checked, key: menus?.key() };
         const choices = menus?.parameters() ?? [];
         /** @type {(reviewed?: string) => Promise<List>} */
@@ -133,8 +128,7 @@ export function listsScreen({ account }) {
 
     const chooser = form([
         field("What do you want to do?", mode),
-        field("CSV file", file, "Its columns are from (to collect) or to (to pay), amount, key and, optionally, memo. "
-            + "A key, such as ann-2027-01, is paid only once. If your sheet has other columns, you are asked."),
+        csv.element,
         h("label", { class: "check" }, byPosition, "The file has no heading row"),
         columns,
         h("label", { class: "check" }, similar, "Allow keys that resemble earlier ones"),
@@ -142,7 +136,8 @@ export function listsScreen({ account }) {
     chooser.addEventListener("input", event => {
         version++;
         show(result);
-        if ([file, mode, byPosition].includes(event.target)) {
+        chooser.querySelector("[role=alert]")?.replaceChildren();
+        if ([csv.file, csv.encoding, mode, byPosition].includes(event.target)) {
             menus = undefined;
             columns.replaceChildren();
         }

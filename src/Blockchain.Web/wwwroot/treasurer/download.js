@@ -54,8 +54,10 @@ export function downloadScreen(books) {
     /** @param {Step} step */
     async function run({ payers = [], rows = [], reviewed = null, expectTotal = null, line }) {
         const own = ++version;
+
+        // A download's keys come from its own bytes, whichever encoding it is read in.
         const body = {
-            ...await chooser.request(), accepted: [...decisions.accepted], expectTotal, reviewed,
+            ...await chooser.request(true), accepted: [...decisions.accepted], expectTotal, reviewed,
             choices: { payers: Object.fromEntries(payers), rows: Object.fromEntries(rows) },
         };
 

@@ -1,6 +1,7 @@
 // Choosing a CSV file, and saying what its columns mean.
 import { h } from "../dom.js";
 import { menu } from "../member/columns.js";
+import { MAX_BYTES, csvFile } from "../member/csv-file.js";
 import { field, form, hint, input } from "../member/parts.js";
 
 /**
@@ -8,7 +9,6 @@ import { field, form, hint, input } from "../member/parts.js";
  * @typedef {import("./types.js").ColumnChoices} ColumnChoices
  */
 
-const MAX_BYTES = 16 << 20;
 const FILTERS = "\"Only\" keeps the rows with that value. Use it for a column that tells credits from debits, or booked "
     + "payments from pending ones. \"Does not matter\" uses every row, whatever that column says.";
 const DATE_ORDERS = {
@@ -83,24 +83,24 @@ function columnMenus({ columns, choices }, roles) {
  * @param {() => Promise<unknown>} check @param {(isNewFile: boolean) => void} onChange
  */
 export function sheetForm(roles, help, check, onChange) {
-    const file = input({ type: "file", required: true, accept: ".csv,.tsv,.txt" });
+    const { element: chooser, file, encoding, read: readFile } = csvFile(help);
     const byPosition = input({ type: "checkbox" });
     const columns = h("div", { class: "stack" });
     /** @type {ReturnType<typeof columnMenus> | undefined} */
     let menus;
-    /** A copy, so that what is booked is what was reviewed. @type {Promise<string> | undefined} */
-    let content;
+    /** @type {ReturnType<typeof readFile> | undefined} */
+    let copy;
     /** Whether remembered columns may say that there is no heading row. */
     let isUntouched = true;
 
     const element = form([
-        field("CSV file", file, help), h("label", { class: "check" }, byPosition, "The file has no heading row"),
-        columns,
+        chooser, h("label", { class: "check" }, byPosition, "The file has no heading row"), columns,
     ], "Check the file", check);
     element.addEventListener("input", ({ target }) => {
-        if (target === file || target === byPosition) {
-            [menus, isUntouched] = [undefined, target === file];
-            content = target === file ? undefined : content;
+        if (target === file || target === encoding || target === byPosition) {
+            menus = undefined;
+            isUntouched = target === encoding ? isUntouched : target === file;
+            copy = target === byPosition ? copy : undefined;
             byPosition.checked &&= target !== file;
             columns.replaceChildren();
         }
@@ -110,14 +110,20 @@ export function sheetForm(roles, help, check, onChange) {
     return {
         element,
 
-        async request() {
-            const chosen = /** @type {File} */ (file.files?.[0]);
-            if (chosen.size > MAX_BYTES) {
-                throw new Error("the file is larger than 16 MiB. Split it into shorter lists.");
-            }
+        /** @param {boolean} [withOriginal] Whether a converted file's own bytes go with it. */
+        async request(withOriginal) {
             const none = { columns: [], where: [], ignore: [], dateOrder: null, outgoing: null };
             const choices = menus?.choices() ?? (isUntouched ? null : { ...none, byPosition: byPosition.checked });
-            return { file: await (content ??= encode(chosen)), columns: choices };
+            const { content, original } = await (copy ??= readFile());
+            const body = { file: await encode(content), columns: choices };
+            if (!withOriginal || !original) {
+                return body;
+            }
+            // The server and its proxy have room for one list.
+            if (content.size + original.size > MAX_BYTES) {
+                throw new Error("the file is too large to convert. Download a shorter period.");
+            }
+            return { ...body, original: await encode(original) };
         },
 
         /** @param {Sheet} sheet @param {boolean} needsAnswer */

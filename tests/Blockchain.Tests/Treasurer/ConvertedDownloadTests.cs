@@ -1,0 +1,31 @@
+using System.Text;
+using Blockchain.Cli.Treasurer;
+
+namespace Blockchain.Tests.Treasurer;
+
+/// <summary>Downloads that the page has converted to UTF-8.</summary>
+public sealed class ConvertedDownloadTests
+{
+    private const string May = "Date,IBAN,Amount,Memo\n2026-05-03,A1,30.00,Příspěvek\n";
+
+    // Ledgers of 0.11.0 have these keys, and the memo as that release decoded it.
+    [Theory]
+    [InlineData(1250, "Pøíspìvek", "download-9552203b99bd3a", "INVALID")]
+    [InlineData(1200, "Příspěvek", "download-77c569da3c7c73", "ann DEPOSITED_BEFORE")]
+    public async Task The_keys_come_from_the_original_bytes_in_whichever_encoding_they_are_read(
+        int codePage, string firstMemo, string prefix, string stateWithRightMemo)
+    {
+        await using Desk desk = await Desk.StartAsync();
+        byte[] original = (CodePagesEncodingProvider.Instance.GetEncoding(codePage) ?? Encoding.Unicode).GetBytes(May);
+        DownloadRequest request =
+            Desk.Download(May.Replace("Příspěvek", firstMemo), ("A1", "ann")) with { Original = original };
+
+        DownloadAnswer first = await desk.BookAsync(request);
+
+        first.Review!.Rows.Should().ContainSingle().Which.Deposit!.Key.Should().Be($"{prefix}:ann:2");
+        Desk.StatesOf(await desk.BookAsync(request)).Should().Equal("ann DEPOSITED_BEFORE");
+        Desk.StatesOf(await desk.BookAsync(Desk.Download(May) with { Original = original }))
+            .Should().Equal(stateWithRightMemo);
+        (await desk.Site.BalancesAsync()).Should().Be("club 0.00, ann 30.00, bob 0.00");
+    }
+}
