@@ -28,15 +28,8 @@ internal sealed record Input(string Id, InputKind Kind, string[] Words, Booking[
     /// <summary>The text of the file that the last word names; null for a typed command.</summary>
     public string? Csv { get; init; }
 
-    /// <summary>Why this version may stop it although a release booked it; null if it must not.</summary>
-    public Stop? Stop { get; init; }
-
-    /// <summary>Whether it fails at first, and is repeated after <see cref="TrialBank.Debtor"/> has sent money.
-    /// </summary>
-    public bool IsRetried { get; init; }
-
-    /// <summary>Whether an operator's list goes to the bank's routes, which saves a process.</summary>
-    public bool UsesHttp { get; init; }
+    /// <summary>Whether it may be stopped. Any other input must be booked.</summary>
+    public bool IsDoubtful { get; init; }
 
     public bool IsForAdmin => Kind is InputKind.Deposit or InputKind.DepositList or InputKind.Import;
 

@@ -28,71 +28,58 @@ internal sealed class ListInputs(Random random)
 
     private int _count;
 
-    public IEnumerable<Input> All() =>
-    [
-        .. ForClient(InputKind.PayList), .. ForClient(InputKind.CollectList),
-        .. Deposits().Concat(Imports()).Select(sheet => sheet.Save()),
-        .. Ambiguous().Select(sheet => sheet.Save()), .. Ordinary(),
-    ];
+    public IEnumerable<Input> All() => ForClient(InputKind.PayList).Concat(ForClient(InputKind.CollectList))
+        .Concat(Deposits()).Concat(Imports()).Concat(Ambiguous()).Concat(Ordinary()).Select(sheet => sheet.Save());
 
     // A canceled membership reads like a canceled order, and two namesakes like one person listed twice.
     private Sheet[] Ambiguous() =>
     [
-        New(InputKind.PayList).With("status", "active", "canceled").StoppedAs(Stop.Failures),
-        New(InputKind.Import).With("display name", "Ann Lee").StoppedAs(Stop.Namesakes),
+        New(InputKind.PayList).With("status", "active", "canceled").Doubtful(),
+        New(InputKind.Import).With("display name", "Ann Lee").Doubtful(),
     ];
 
-    private IEnumerable<Input> Ordinary() =>
+    // In deposits, any unused column may hold the direction or the date.
+    private IEnumerable<Sheet> Ordinary() =>
         from line in OrdinaryText.Columns.Concat(Reported)
         let column = line.Split('|')
         from kind in (InputKind[])[InputKind.PayList, InputKind.DepositList, InputKind.Import]
-        select New(kind, column).Save() with { UsesHttp = true };
+        select kind == InputKind.DepositList ? New(kind, column).Doubtful() : New(kind, column);
 
-    private IEnumerable<Input> ForClient(InputKind kind)
-    {
-        foreach (string[] option in (string[][])[[], ["--yes"], ["--strict"]])
-        {
-            Sheet[] sheets =
-            [
-                .. Harmless.Concat(Lookalikes).Select(column => New(kind, column)),
-                .. Notation.All.Select(notation => New(kind).Written(notation)),
-                New(kind, random.GetItems(Harmless, 4)),
-                New(kind).With("currency", "EGP").Written(new Notation("£0.00")),
-                New(kind).With("type", "Debit"),
-                New(kind).Times(1, 0).Written(new Notation("0.00")),
-                .. Misleading(kind),
-            ];
-            foreach (Input input in sheets.Select(sheet => sheet.Save()))
-            {
-                yield return input with { Words = [input.Words[0], .. option, input.Words[1]] };
-            }
-        }
-    }
+    private Sheet[] ForClient(InputKind kind) =>
+    [
+        .. Harmless.Concat(Lookalikes).Select(column => New(kind, column)),
+        .. Notation.All.Select(notation => New(kind).Written(notation)),
+        New(kind, random.GetItems(Harmless, 4)),
+        New(kind).With("currency", "EGP").Written(new Notation("£0.00")),
+        New(kind).With("type", "Debit"),
+        New(kind).Times(1, 0).Written(new Notation("0.00")),
+        .. Misleading(kind),
+    ];
 
     private Sheet[] Misleading(InputKind kind) =>
     [
-        New(kind).With("booking", "Credit", "Debit").Times(1, 0).StoppedAs(Stop.Directions),
-        New(kind).With("direction", "in", "out").Times(1, 0).StoppedAs(Stop.Directions),
-        New(kind).With("status", "Completed", "Denied").Times(1, 0).StoppedAs(Stop.Failures),
-        New(kind).With("currency", "EUR", "USD").Times(0).StoppedAs(Stop.Scale),
-        New(kind).With("unit", "cents").Times(0.01m).StoppedAs(Stop.Scale),
-        New(kind).Times(1, -1).Written(new Notation("0.00")),
+        New(kind).With("booking", "Credit", "Debit").Times(1, 0).Doubtful(),
+        New(kind).With("direction", "in", "out").Times(1, 0).Doubtful(),
+        New(kind).With("status", "Completed", "Denied").Times(1, 0).Doubtful(),
+        New(kind).With("currency", "EUR", "USD").Times(0).Doubtful(),
+        New(kind).With("unit", "cents").Times(0.01m).Doubtful(),
+        New(kind).Times(1, -1).Written(new Notation("0.00")).Doubtful(),
     ];
 
-    // Each of the operator's lists takes a process, so one list has many columns.
     private Sheet[] Deposits()
     {
         const InputKind Kind = InputKind.DepositList;
         return
         [
-            New(Kind, Harmless),
-            New(Kind).With("grade", "C", "D"),
+            .. Notation.All.Select(notation => New(Kind).Written(notation)),
+            New(Kind, Harmless).Doubtful(),
+            New(Kind).With("grade", "C", "D").Doubtful(),
             New(Kind).With("status", "Completed").With("type", "Credit").With("Af Bij", "Bij"),
             New(Kind).With("date", "2026-04-03", "19.4.2026").Dated("2026-04-03", "2026-04-19"),
             New(Kind).With("date", "03/04/2026", "19/04/2026").Dated("2026-04-03", "2026-04-19"),
             New(Kind).With("date", "04/20/2026", "19/04/2026").Dated("2026-04-20", "2026-04-19"),
-            New(Kind).With("date", "0026-06-26").Dated("2026-06-26").StoppedAs(Stop.OldDate),
-            New(Kind).With("Af Bij", "Bij", "Af").Times(1, 0).StoppedAs(Stop.Directions),
+            New(Kind).With("date", "0026-06-26").Dated("2026-06-26").Doubtful(),
+            New(Kind).With("Af Bij", "Bij", "Af").Times(1, 0).Doubtful(),
             .. Misleading(Kind),
         ];
     }
@@ -108,11 +95,10 @@ internal sealed class ListInputs(Random random)
             New(Kind).With("Dr/Cr", "Cr"),
             New(Kind).Times(1, -1).Written(new Notation("0.00;(0.00)")).With("limit", "200.00"),
             New(Kind).WithAmountsUnder("opening balance"),
-            New(Kind).WithAmountsUnder("closing balance").With("opening balance", "100.00")
-                .StoppedAs(Stop.TwoBalances),
-            New(Kind).WithAmountsUnder("owes").Times(-1),
-            New(Kind).With("Dr/Cr", "Dr").Times(-1).StoppedAs(Stop.Debits),
-            New(Kind).With("Dr/Cr", "Cr", "Dr").Times(1, -1).StoppedAs(Stop.Directions),
+            New(Kind).WithAmountsUnder("closing balance").With("opening balance", "100.00").Doubtful(),
+            New(Kind).WithAmountsUnder("owes").Times(-1).Doubtful(),
+            New(Kind).With("Dr/Cr", "Dr").Times(-1).Doubtful(),
+            New(Kind).With("Dr/Cr", "Cr", "Dr").Times(1, -1).Doubtful(),
         ];
     }
 

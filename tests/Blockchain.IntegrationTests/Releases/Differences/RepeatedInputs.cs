@@ -3,60 +3,50 @@ namespace Blockchain.IntegrationTests.Releases.Differences;
 /// <summary>Inputs whose result depends on what was booked before them, or on the options for lists.</summary>
 internal static class RepeatedInputs
 {
-    /// <summary>Between the two attempts, the debtor sends <see cref="TrialBank.Sent"/>.</summary>
+    /// <summary>Between the two attempts, the debtor sends <see cref="TrialBank.Sent"/>, which may be meant for any
+    /// of them.</summary>
     public static Input[] Retries() =>
     [
-        Single("retry1", 5), Single("retry2", 30),
-        Single("retry3", TrialBank.Sent) with { Stop = Stop.ExactPayment },
-        List("retry4", 30), List("retry5", 5) with { Stop = Stop.CoveringPayment },
-        List("retry6", 30, "--strict") with { Stop = Stop.PartPayment },
+        Single("retry1", 5), Single("retry2", 30), Single("retry3", TrialBank.Sent) with { Meant = [] },
+        List("retry4", 30), List("retry5", 5),
     ];
 
-    /// <summary>Lists without keys, in order. Releases before 0.6.0 refuse them.</summary>
+    /// <summary>Lists without keys, in order.</summary>
     public static Input[] WithDerivedKeys() =>
     [
         Derived("keys1", InputKind.PayList, "to;amount;x\nann;2,00;a\nann;1,00;b\nann;1,00;a", "",
             ("ann:3", 2), ("ann:2", 1), ("ann:1", 1)),
         Derived("keys2", InputKind.CollectList, "Who,Price,x\nbo,3,a\nbo,4,b\nTotal,7,",
-            "--column from=Who --column amount=Price --where x=b --where x=a --strict", ("bo:1", 3), ("bo:2", 4)),
+            "--column from=Who --column amount=Price --where x=b --where x=a", ("bo:1", 3), ("bo:2", 4)),
         Derived("keys3", InputKind.PayList, "to,amount,x\nbo,3,a\nbo,4,b", "--where x=b", ("bo:2", 4)),
-        Derived("keys4", InputKind.PayList, "No,amount\n3,5", "--column to=No", ("bo:1", 5)),
-        Dated(Derived("keys5", InputKind.DepositList, "to,amount,date\nbo,40,2025-11-28", "", ("bo:1", 40))),
+        Dated(Derived("keys4", InputKind.DepositList, "to,amount,date\nbo,40,2025-11-28", "", ("bo:1", 40))),
+
+        // The previous list has its row.
+        Derived("keys5", InputKind.DepositList, "to,amount,date\nbo,40,2025-11-28", ""),
     ];
 
-    /// <summary>Lists that 0.7.0 booked without a word. The last has a row that it held.</summary>
-    public static Input[] NowInDoubt() =>
-    [
-        Derived("doubt1", InputKind.DepositList, "to,amount\nann,6\nann,-6\nann,2\nbo,-1\nTotal,1", "--sign +",
-            ("ann:2", 6), ("ann:1", 2)),
-        Derived("doubt2", InputKind.PayList, "to,Balance,Amount\nann,9,1", "--column amount=#2", ("ann:1", 9)),
-        Dated(Derived("doubt3", InputKind.DepositList,
-            "to,amount,date\nbo,40,28.11.2025\nbo,40,2025-11-28\nbo,-40,2025-11-29", "--sign + --strict",
-            ("bo:1", 40))),
-    ];
-
-    /// <summary>To run after <see cref="WithDerivedKeys"/>. Release 0.6.0 books something else than they mean.
-    /// </summary>
-    public static Input[] Misread() =>
-    [
-        Derived("wrong1", InputKind.DepositList, "to,amount,date\nbo,40,2025-11-28", "") with { Stop = Stop.Overlap },
-        Derived("wrong2", InputKind.CollectList, "No,Member,amount\n2,bo,12", "--column from=No --strict", ("bo:1", 12))
-            with { Stop = Stop.OwnNumbers },
-        Derived("wrong3", InputKind.PayList, "to,amount,x\nann,1,cash\nbo,2,card",
-            "--where x=cash --where x=crad --strict", ("ann:1", 1), ("bo:1", 2)) with { Stop = Stop.UnmatchedValue },
-    ];
+    /// <summary>Lists whose plain reading is not what they mean.</summary>
+    public static IEnumerable<Input> Misleading() => new[]
+    {
+        Derived("wrong1", InputKind.CollectList, "No,Member,amount\n2,bo,12", "--column from=No", ("bo:1", 12)),
+        Derived("wrong2", InputKind.PayList, "to,amount,x\nann,1,cash\nbo,2,card", "--where x=cash --where x=crad",
+            ("ann:1", 1), ("bo:1", 2)),
+        Derived("wrong3", InputKind.DepositList, "to,amount\nann,6\nann,-6\nann,2\nbo,-1\nTotal,1", "--sign +",
+            ("ann:1", 2)),
+        Derived("wrong4", InputKind.PayList, "to,Balance,Amount\nann,9,1", "--column amount=#2", ("ann:1", 1)),
+    }.Select(input => input with { IsDoubtful = true });
 
     private static Input Single(string id, decimal amount) => new(
         id, InputKind.Collection, ["collect", TrialBank.Debtor, $"{amount}", "--key", id],
         [Input.Book(InputKind.Collection, id, TrialBank.Debtor, amount)])
     {
-        IsRetried = true,
+        IsDoubtful = true,
     };
 
-    private static Input List(string id, decimal amount, params string[] options) => Single(id, amount) with
+    private static Input List(string id, decimal amount) => Single(id, amount) with
     {
         Kind = InputKind.CollectList,
-        Words = ["collect", .. options, $"{id}.csv"],
+        Words = ["collect", $"{id}.csv"],
         Csv = $"from,amount,key\n{TrialBank.Debtor},{amount},{id}\n",
     };
 

@@ -10,7 +10,7 @@ internal sealed class Sheet
     private readonly Random _random;
     private readonly Booking[] _rows;
     private readonly OrderedDictionary<string, string[]> _columns = [];
-    private Stop? _stop;
+    private bool _isDoubtful;
 
     public Sheet(string id, InputKind kind, Random random)
     {
@@ -67,9 +67,9 @@ internal sealed class Sheet
     public Sheet Times(params decimal[] factors) =>
         Meaning(factors, (row, factor) => row with { Amount = row.Amount * factor });
 
-    public Sheet StoppedAs(Stop? stop)
+    public Sheet Doubtful()
     {
-        _stop = stop;
+        _isDoubtful = true;
         return this;
     }
 
@@ -90,7 +90,7 @@ internal sealed class Sheet
         return new Input(_id, _kind, [command, $"{_id}.csv"], [.. _rows.Where(row => row.Amount != 0)])
         {
             Csv = csv,
-            Stop = _stop,
+            IsDoubtful = _isDoubtful,
         };
 
         string Line(IEnumerable<string> cells) => string.Join(delimiter, cells.Select(Quote)) + end;

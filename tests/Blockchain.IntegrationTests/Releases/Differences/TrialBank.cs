@@ -1,15 +1,11 @@
 using System.Globalization;
-using System.Net.Http.Json;
-using System.Text;
 using System.Text.Json.Nodes;
-using Blockchain.IntegrationTests.Faults;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.IntegrationTests.Releases.Differences;
 
-/// <summary>Runs inputs with one version of the program on a new bank, and reads from its ledger what they booked.
-/// </summary>
-internal sealed class TrialBank(string[] program, TempFolder data)
+/// <summary>Runs inputs as scripts on a new bank, and reads from its ledger what they booked.</summary>
+internal sealed class TrialBank : IAsyncDisposable
 {
     /// <summary>The member who allows no collection until it has sent the club <see cref="Sent"/>.</summary>
     public const string Debtor = "cy";
@@ -17,28 +13,70 @@ internal sealed class TrialBank(string[] program, TempFolder data)
     public const int Sent = 12;
     private const string Funds = "100000000";
 
+    private ProcessRunner? _bank;
+    private ProcessRunner? _club;
+
     public static string[] Members { get; } = ["ann", "bo"];
 
-    /// <summary>The JSON replies of the admin commands and of the club's script.</summary>
-    public List<string> Replies { get; } = [];
+    public TempFolder Data { get; } = new();
 
-    public static async Task<ILookup<string, Booking>> BookAsync(string[] program, Input[] inputs)
+    public string Address { get; private set; } = null!;
+
+    /// <summary>Opens the accounts, and leaves the club's client running.</summary>
+    /// <param name="retried">The club's commands that fail before the debtor sends money.</param>
+    public async Task StartAsync(IEnumerable<Input> retried)
     {
-        using TempFolder data = new();
-        return await new TrialBank(program, data).BookAsync(inputs);
+        _bank = ProcessRunner.Start(Data, "bank", "--json", "--listen", "127.0.0.1:0", "--deposit", Funds);
+        Address = $"{JsonNode.Parse(await _bank.WaitForOutputAsync("listening"))!["address"]}";
+        _club = ProcessRunner.Start(Data, "client", "--name", "club", "--bank", Address, "--stay", "--json");
+        await _club.WaitForOutputAsync("\"members\":[1]");
+        foreach (string member in Members)
+        {
+            await ScriptAsync(member, $"allow club {Funds}");
+        }
+
+        await ScriptAsync(Debtor, "balance");
+        foreach (Input input in retried)
+        {
+            (await RunAsync(input)).ToString().Should().Match("exit 1*ABORT*");
+        }
+
+        await ScriptAsync(Debtor, $"t club {Sent} shirt; allow club {Funds}");
+
+        async Task ScriptAsync(string name, string commands) =>
+            (await RunAsync("client", "--name", name, "--bank", Address, "-c", commands)).ToString()
+                .Should().StartWith("exit 0");
+    }
+
+    public async Task<RunResult> RunAsync(Input input)
+    {
+        string[] words = input.Words;
+        if (input.Csv is not null)
+        {
+            string path = Data.Sub(words[^1]).Replace('\\', '/');
+            await File.WriteAllTextAsync(path, input.Csv);
+            words = [.. words[..^1], input.IsForAdmin ? path : $"\"{path}\""];
+        }
+
+        return input.IsForAdmin
+            ? await RunAsync(["admin", .. words])
+            : await RunAsync("client", "--name", "club", "-c", string.Join(' ', words));
     }
 
     /// <returns>All bookings of the ledger that have a key, by <see cref="Input.Id"/>.</returns>
-    public async Task<ILookup<string, Booking>> BookAsync(Input[] inputs)
+    public async Task<ILookup<string, Booking>> ReadAsync()
     {
-        foreach (Input input in inputs.Where(input => input.Csv is not null))
-        {
-            await File.WriteAllTextAsync(data.Sub(input.Words[^1]), input.Csv);
-        }
-
-        string[] export = await RunAndExportAsync(inputs);
-        return Bookings([.. export.Select(line => JsonNode.Parse(line)!)]).Where(one => one.Key.Length > 0)
+        RunResult export = await ProcessRunner.RunAsync(Data, "export", Address);
+        export.ExitCode.Should().Be(0, export.Errors);
+        return Bookings([.. export.Lines.Select(line => JsonNode.Parse(line)!)]).Where(one => one.Key.Length > 0)
             .ToLookup(one => one.Key.Split('-')[0]);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await (_club?.DisposeAsync() ?? ValueTask.CompletedTask);
+        await (_bank?.DisposeAsync() ?? ValueTask.CompletedTask);
+        Data.Dispose();
     }
 
     private static IEnumerable<Booking> Bookings(JsonNode[] blocks)
@@ -66,83 +104,7 @@ internal sealed class TrialBank(string[] program, TempFolder data)
         static decimal Amount(JsonNode block) => decimal.Parse($"{block["amount"]}", CultureInfo.InvariantCulture);
     }
 
-    private async Task<string[]> RunAndExportAsync(Input[] inputs)
-    {
-        await using ProcessRunner bank = Start("bank", "--json", "--listen", "127.0.0.1:0", "--deposit", Funds);
-        string address = $"{JsonNode.Parse(await bank.WaitForOutputAsync("listening"))!["address"]}";
-        await ScriptAsync("club", []);
-        bool collects = inputs.Any(input => input.Kind is InputKind.Collection or InputKind.CollectList);
-        foreach (string member in Members)
-        {
-            await ScriptAsync(member, collects ? [$"allow club {Funds}"] : []);
-        }
-
-        if (inputs.Any(input => input.IsRetried))
-        {
-            await ScriptAsync(Debtor, []);
-            await ScriptAsync("club", Commands(inputs.Where(input => input.IsRetried)));
-            await ScriptAsync(Debtor, [$"t club {Sent} shirt", $"allow club {Funds}"]);
-        }
-
-        foreach (Input input in inputs.Where(input => input is { IsForAdmin: true, UsesHttp: false }))
-        {
-            Replies.Add((await RunAsync("", ["admin", .. input.Words, "--json"])).Output);
-        }
-
-        Replies.AddRange(await ScriptAsync("club", Commands(inputs.Where(input => !input.IsForAdmin))));
-        await PostAsync(address, [.. inputs.Where(input => input is { IsForAdmin: true, UsesHttp: true })]);
-        RunResult export = await RunAsync("", "export", address);
-        export.ExitCode.Should().Be(0, export.Errors);
-        return export.Lines;
-
-        static IEnumerable<string> Commands(IEnumerable<Input> some) => some.Select(one => string.Join(' ', one.Words));
-
-        async Task<string[]> ScriptAsync(string name, IEnumerable<string> commands)
-        {
-            RunResult result = await RunAsync(
-                string.Join('\n', commands.Append("balance\n")),
-                "client", "--name", name, "--bank", address, "--keep-going", "--json");
-            result.Lines.LastOrDefault().Should().Contain("\"command\":\"balance\"", result.Errors);
-            return result.Lines[..^1];
-        }
-    }
-
-    // It does what the admin commands do without --yes.
-    private async Task PostAsync(string address, Input[] lists)
-    {
-        if (lists is [])
-        {
-            return;
-        }
-
-        using HttpClient http = new() { BaseAddress = new Uri(address) };
-        http.DefaultRequestHeaders.Authorization = new("Bearer", (await RunAsync("", "token", "--admin")).Output);
-        foreach (Input list in lists)
-        {
-            string route = list.Kind == InputKind.Import ? "/admin/import" : "/admin/check-deposits";
-            using HttpResponseMessage answer =
-                await http.PostAsJsonAsync(route, new { file = Encoding.UTF8.GetBytes(list.Csv!) });
-            JsonNode plan = JsonNode.Parse(await answer.Content.ReadAsStringAsync())!;
-            ((int)answer.StatusCode).Should().BeOneOf([200, 409], $"{plan}");
-            bool isAccepted = list.Kind == InputKind.DepositList && plan["warnings"] is JsonArray { Count: 0 };
-            foreach (JsonNode? row in isAccepted ? plan["rows"]!.AsArray() : [])
-            {
-                var body = new { account = row!["name"], amount = row["amount"], memo = row["memo"], key = row["key"] };
-                (await http.PostAsJsonAsync("/admin/deposit", body)).EnsureSuccessStatusCode();
-            }
-        }
-    }
-
-    private async Task<RunResult> RunAsync(string input, params string[] arguments)
-    {
-        await using ProcessRunner process = Start(arguments);
-        await process.SendAsync(input);
-        process.CloseInput();
-        RunResult result = await process.WaitForExitAsync(FaultNetwork.Patience);
-        result.ExitCode.Should().BeInRange(0, 2, $"input is accepted or refused: {result.Errors}");
-        return result;
-    }
-
-    private ProcessRunner Start(params string[] arguments) =>
-        ProcessRunner.StartFile(program[0], data, new Dictionary<string, string>(), [.. program[1..], .. arguments]);
+    // With --json, nothing asks, even if the tests run at a terminal.
+    private Task<RunResult> RunAsync(params string[] arguments) =>
+        InProcess.RunHereAsync([.. arguments, "--json", "--data", Data.Path]);
 }
