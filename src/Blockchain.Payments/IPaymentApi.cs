@@ -9,7 +9,7 @@ public interface IPaymentApi : IDisposable
 {
     /// <summary>Pays, and waits for the outcome.</summary>
     /// <param name="key">Your own name for the payment, such as the number of an invoice: it is made once at most,
-    /// however often this is called. With null, each call pays.</param>
+    /// however often this is called. With null, each call gets its own key, and pays.</param>
     [Post("/transfers")]
     Task<Payment> PayAsync(
         [Body] PaymentRequest payment, [Header("Idempotency-Key")] string? key,
@@ -90,7 +90,7 @@ public sealed record Payment(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool DryRun { get; init; }
 
-    /// <summary>Parts of the request that were ignored or look like mistakes; null for none.</summary>
+    /// <summary>Parts of the request that look like mistakes; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public IReadOnlyList<string>? Warnings { get; init; }
 

@@ -12,9 +12,15 @@ public sealed record CollectionRequest(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool DryRun = false)
 {
     /// <summary>Whether to hold the retry of a failed collection if its payer has sent anything since. It is only for
-    /// a single collection, and is omitted when false, because a client before 0.8.0 refuses it.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool Strict { get; init; }
+    /// a single collection, and is true by default.</summary>
+    [JsonIgnore]
+    public bool Strict { get; init; } = true;
+
+    /// <summary>False to retry a failed collection although its payer has sent something since.</summary>
+    [JsonInclude]
+    [JsonPropertyName("strict")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal bool? StrictField => Strict ? null : false;
 }
 
 /// <summary>1 to 1,000 collections.</summary>

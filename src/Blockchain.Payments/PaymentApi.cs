@@ -27,23 +27,28 @@ public static class PaymentApi
     public static IMandateApi ConnectMandates(string address, string folder)
     {
         HttpClient http = new(CreateHandler(address, folder)) { BaseAddress = new Uri(address) };
-        return RestService.ForGenerated<IMandateApi>(http, RefitSettings.ForJsonContext(PaymentJson.Default));
+        return RestService.ForGenerated<IMandateApi>(http, CreateSettings(address, folder));
     }
 
     /// <summary>Settings for <c>AddRefitGeneratedClient</c>. Their primary handler sends the token and checks the
-    /// client's key, as <see cref="Connect"/> does. Add no handler that repeats a POST.</summary>
+    /// client's key, as <see cref="Connect"/> does. A handler that repeats a request cannot pay twice.</summary>
     /// <param name="address">The client's address, which must also be the HTTP client's base address.</param>
     /// <param name="folder">Its data folder, which is read whenever a handler is created.</param>
     public static RefitSettings CreateSettings(string address, string folder)
     {
         RefitSettings settings = RefitSettings.ForJsonContext(PaymentJson.Default);
+        CallKeys.AddTo(settings, NeedsKey);
         settings.HttpMessageHandlerFactory = () => CreateHandler(address, folder);
         return settings;
     }
 
-    /// <summary>Whether a call that threw changed the ledger, provided that no handler repeated its request.</summary>
+    /// <summary>Whether a call that threw changed the ledger.</summary>
     /// <param name="exception">Whatever the call threw, including a timeout or cancellation.</param>
     public static WriteOutcome OutcomeOf(Exception exception) => RefitFailure.OutcomeOf(exception);
+
+    // A list has a key for each row instead.
+    private static bool NeedsKey(object? body) => body is not (BatchRequest or CollectionListRequest
+        or PaymentRequest { Key: not null } or CollectionRequest { Key: not null });
 
     private static TokenHandler CreateHandler(string address, string folder)
     {
@@ -68,17 +73,25 @@ public static class PaymentApi
         WholeAnswerHandler limited = new(MostBytes) { InnerHandler = new RedirectGuard { InnerHandler = handler } };
         return new TokenHandler(new("Bearer", token))
         {
-            InnerHandler = new KeyLookupHandler { InnerHandler = limited },
+            InnerHandler = new AttemptHandler { InnerHandler = new KeyLookupHandler { InnerHandler = limited } },
         };
     }
 
     private sealed class TokenHandler(AuthenticationHeaderValue token) : DelegatingHandler
     {
-        protected override Task<HttpResponseMessage> SendAsync(
+        protected override async Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellationToken)
         {
             request.Headers.Authorization = token;
-            return base.SendAsync(request, cancellationToken);
+            try
+            {
+                return await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
+            }
+            finally
+            {
+                // Exceptions and outer handlers keep the request, and a logger may walk its properties.
+                request.Headers.Authorization = null;
+            }
         }
     }
 }

@@ -11,12 +11,11 @@ namespace Blockchain.Records;
 /// <summary>Reads the exceptions that a Refit client throws.</summary>
 internal static class RefitFailure
 {
-    public static WriteOutcome OutcomeOf(Exception error) => error switch
+    public static WriteOutcome OutcomeOf(Exception error) => OfLastAttempt(error) switch
     {
-        ApiException response =>
-            WriteOutcomes.OfResponse((int)response.StatusCode, Field(response, "type"), Field(response, "outcome")),
-        ApiRequestException => WriteOutcomes.OfTransport(error.InnerException),
-        _ => WriteOutcomes.OfTransport(error),
+        WriteOutcome.NotApplied when error is ApiExceptionBase call && AttemptHandler.WasRepeated(call.RequestMessage)
+            => WriteOutcome.Unknown,
+        var outcome => outcome,
     };
 
     /// <summary>A string in the response's problem details; null if the body has none of that name.</summary>
@@ -33,4 +32,12 @@ internal static class RefitFailure
             return null;
         }
     }
+
+    private static WriteOutcome OfLastAttempt(Exception error) => error switch
+    {
+        ApiException response =>
+            WriteOutcomes.OfResponse((int)response.StatusCode, Field(response, "type"), Field(response, "outcome")),
+        ApiRequestException => WriteOutcomes.OfTransport(error.InnerException),
+        _ => WriteOutcomes.OfTransport(error),
+    };
 }

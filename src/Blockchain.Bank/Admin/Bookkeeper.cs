@@ -103,8 +103,9 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
     // This is how an operator learns the outcome of a deposit that had no idempotency key.
     private static string DescribeLatest(BankProcess bank, Account account, Money amount)
     {
-        if (bank.Ledger.UnkeyedDeposits.LastOrDefault(each => (each.To, each.Amount) == (account.Id, amount))
-            is not { } latest)
+        if (bank.Ledger.UnkeyedDeposits.Concat(bank.Ledger.KeyedDeposits)
+            .Where(each => (each.To, each.Amount) == (account.Id, amount) && CallKey.IsUnnamed(each.PaymentKey))
+            .OrderBy(each => each.UnixMs).LastOrDefault() is not { } latest)
         {
             return $"{account.Name} has no deposit of {amount} without a key.";
         }

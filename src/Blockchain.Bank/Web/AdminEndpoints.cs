@@ -17,6 +17,10 @@ namespace Blockchain.Bank.Web;
 /// format upgrade, which requires its signature.</summary>
 internal static class AdminEndpoints
 {
+    private const string KeyRequired = "an idempotency key is required, so that a retry cannot deposit twice. Add the "
+        + "member 'key', with a value that names this deposit, such as a receipt number, and send the same value with "
+        + "every attempt.";
+
     // Base64 adds a third, and JSON may escape some of its characters.
     private static readonly RequestSizeLimitAttribute ListSize = new(2L * ListFile.MaxBytes);
 
@@ -157,7 +161,7 @@ internal static class AdminEndpoints
     {
         if (call.Arguments.Select(MissingField).OfType<string>().FirstOrDefault() is { } field)
         {
-            return Problems.BadRequest($"'{field}' is required.");
+            return Problems.BadRequest(field == "key" ? KeyRequired : $"'{field}' is required.");
         }
 
         try
@@ -175,6 +179,7 @@ internal static class AdminEndpoints
     {
         DepositBody { Account: null } or LimitBody { Account: null } or CloseBody { Account: null } => "account",
         DepositBody { Amount: null } or LimitBody { Amount: null } => "amount",
+        DepositBody { Key: null, DryRun: false } => "key",
         ImportBody { File: null } or DepositListBody { File: null } => "file",
         DepositBatchBody { Deposits: null or [] } => "deposits",
         DepositBatchBody batch => batch.Deposits.Select(each => each is null ? "account" : MissingField(each))

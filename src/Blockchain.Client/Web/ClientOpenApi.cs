@@ -55,7 +55,8 @@ internal static class ClientOpenApi
 
         if (route.TakesKey)
         {
-            yield return Header("Idempotency-Key", "Makes the request safe to retry. 1 to 64 characters. Unlike in the "
+            yield return Header("Idempotency-Key", "Makes the request safe to retry. 1 to 64 characters. An order that "
+                + "moves money needs it, here or as 'key' in the body, unless it is a dry run. Unlike in the "
                 + "IETF draft, 409 means cancelled and not in progress, and repeating an ABORT may pay.");
             yield return Header("X-Idempotency-Key", "The same as Idempotency-Key.");
         }

@@ -61,7 +61,7 @@ internal sealed class CollectionIndex
 
     private void AddCollection(Transfer collection, Outcome outcome, long index)
     {
-        bool isUnpaid = collection.PaymentKey.Length > 0
+        bool isUnpaid = !CallKey.IsUnnamed(collection.PaymentKey)
             && outcome is Outcome.AllowanceExceeded or Outcome.InsufficientFunds or Outcome.AccountClosed;
         if (outcome != Outcome.Success && !isUnpaid)
         {

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using Refit;
 
 namespace Blockchain.Records;
@@ -24,7 +25,14 @@ public interface IRecordApi : IDisposable
 
 /// <summary>What is to be kept.</summary>
 /// <param name="Data">A text, an object or a list: 10,000 characters at most.</param>
-public sealed record RecordRequest(JsonNode Data);
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record RecordRequest(JsonNode Data)
+{
+    /// <summary>The idempotency key: the same data with the same key is stored once, at whichever nodes it is added.
+    /// With null, each call gets its own key.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Key { get; init; }
+}
 
 /// <summary>A record that a node has.</summary>
 /// <param name="Txid">Its transaction, 64 hexadecimal digits.</param>

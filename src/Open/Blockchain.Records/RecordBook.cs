@@ -68,19 +68,22 @@ public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisp
         return new RecordBook(RestService.ForGenerated<IRecordApi>(http, CreateSettings(address)), rule);
     }
 
-    /// <summary>Settings for <c>AddRefitGeneratedClient</c>, with the primary handler that <see cref="Open"/> uses. Add
-    /// no handler that repeats a POST.</summary>
+    /// <summary>Settings for <c>AddRefitGeneratedClient</c>, with the primary handler that <see cref="Open"/> uses. A
+    /// handler that repeats a request cannot store a record twice.</summary>
     /// <param name="address">The node's address, which must also be the HTTP client's base address.</param>
     public static RefitSettings CreateSettings(string address)
     {
         RefitSettings settings = RefitSettings.ForJsonContext(RecordJson.Default);
+        CallKeys.AddTo(settings, static body => body is RecordRequest { Key: null });
         settings.HttpMessageHandlerFactory = () => CreateHandler(address);
 
         // IRecordApi promises one exception for a missing response, whichever handler gave up. Misuse is not that.
-        settings.TransportExceptionFactory = static (_, fault, cancellationToken) => fault switch
+        settings.TransportExceptionFactory = static (request, fault, cancellationToken) => fault switch
         {
             { InnerException: TimeoutException } => new HttpRequestException("the node did not answer in time", fault),
             OperationCanceledException when cancellationToken.IsCancellationRequested => fault,
+            HttpRequestException when AttemptHandler.WasRepeated(request) => new HttpRequestException(
+                $"the request was repeated, and its last attempt failed: {fault.Message}", fault),
             HttpRequestException or InvalidOperationException or ArgumentException or NotSupportedException => fault,
             _ => new HttpRequestException(fault.Message, fault),
         };
@@ -109,10 +112,11 @@ public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisp
             return new Addition(AddResult.Retry, fault.Message, null);
         }
 
+        RecordRequest request = new(data) { Key = CallKeys.Create() };
         RecordReceipt receipt;
         try
         {
-            receipt = await SendAsync(token => node.AddAsync(new(data), token), isWrite: true, cancellationToken)
+            receipt = await SendAsync(token => node.AddAsync(request, token), isWrite: true, cancellationToken)
                 .ConfigureAwait(false);
         }
         catch (Exception fault) when (IsFailedRequest(fault))
@@ -130,13 +134,14 @@ public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisp
     {
         // .NET applies http_proxy to loopback too.
         HttpClientHandler handler = new() { UseProxy = !new Uri(address).IsLoopback };
-        return new(MostBytes) { InnerHandler = new RedirectGuard { InnerHandler = handler } };
+        RedirectGuard guarded = new() { InnerHandler = handler };
+        return new(MostBytes) { InnerHandler = new AttemptHandler { InnerHandler = guarded } };
     }
 
     private static bool IsFailedRequest(Exception fault) =>
         fault is ApiException or ApiRequestException or HttpRequestException;
 
-    // The node signs each submission with a new key, so only one that certainly had no effect is safe to repeat.
+    // Each call has its own idempotency key, so only one that certainly had no effect is safe to make again.
     private static bool HadNoEffect(Exception fault) => RefitFailure.OutcomeOf(fault) == WriteOutcome.NotApplied;
 
     private static Addition FailedSubmission(Exception fault) => fault switch

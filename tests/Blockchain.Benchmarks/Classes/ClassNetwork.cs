@@ -119,7 +119,7 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
         payee ??= NameOf((client + 1) % _addresses.Length);
         using HttpRequestMessage request = new(HttpMethod.Post, $"{_addresses[client]}/transfers")
         {
-            Content = JsonContent.Create(new { to = payee, amount = "0.01" }),
+            Content = JsonContent.Create(new { to = payee, amount = "0.01", key = $"{Guid.NewGuid():N}" }),
             Headers = { Authorization = new("Bearer", TokenOf(client)) },
         };
         try

@@ -55,7 +55,8 @@ internal sealed class DistantLedger(ClassNetwork network) : IDistantSystem, IDis
     public async Task PayAsync(int payer, int cents, CancellationToken cancel)
     {
         string payee = ClassNetwork.NameOf((payer + 1) % _tokens.Length);
-        string transfer = FormattableString.Invariant($$"""{"to":"{{payee}}","amount":"{{cents * 0.01m}}"}""");
+        string transfer = FormattableString.Invariant(
+            $$"""{"to":"{{payee}}","amount":"{{cents * 0.01m}}","key":"{{Guid.NewGuid():N}}"}""");
         using HttpRequestMessage request = new(HttpMethod.Post, UrlOf(payer, "/transfers"))
         {
             Content = new StringContent(transfer, Encoding.UTF8, "application/json"),

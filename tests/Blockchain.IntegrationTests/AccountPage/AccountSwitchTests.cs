@@ -42,8 +42,9 @@ public sealed class AccountSwitchTests(Chromium browser)
         }
 
         (await club.MemosOfAsync("bob")).Should().BeEmpty();
-        (await visit.SendAsync("POST /transfers", Payment, $"{ledger}/bob")).Status.Should().Be(HttpStatusCode.OK);
-        (await visit.SendAsync("POST /transfers", Payment)).Status.Should().Be(HttpStatusCode.OK);
+        (await visit.SendAsync("POST /transfers?key=a", Payment, $"{ledger}/bob")).Status
+            .Should().Be(HttpStatusCode.OK);
+        (await visit.SendAsync("POST /transfers?key=b", Payment)).Status.Should().Be(HttpStatusCode.OK);
         (await club.MemosOfAsync("bob")).Should().HaveCount(2);
     }
 

@@ -15,7 +15,7 @@ namespace Blockchain.IntegrationTests.AccountPage;
 [Collection(BrowserTests.Name)]
 public sealed class PageAccessTests(Chromium browser)
 {
-    private const string Payment = """{"to": "bob", "amount": "1.00"}""";
+    private const string Payment = """{"to": "bob", "amount": "1.00", "key": "k"}""";
 
     [BrowserFact]
     public async Task Requests_without_the_key_or_from_another_origin_are_refused()

@@ -73,7 +73,7 @@ public sealed class ReplaceKeyTests(Chromium browser)
         maria.Process.Signal(UnixSignal.Continue);
 
         copy.ExitCode.Should().Be(0, copy.ToString());
-        (await maria.SendAsync("POST /transfers", """{"to": "bob", "amount": "1", "memo": "page"}"""))
+        (await maria.SendAsync("POST /transfers?key=k", """{"to": "bob", "amount": "1", "memo": "page"}"""))
             .Body.Should().Contain("SUCCESS");
         (await club.MemosOfAsync("maria")).Should().Equal("copy", "page");
     }
@@ -183,7 +183,7 @@ public sealed class ReplaceKeyTests(Chromium browser)
         await maria.OnAsync("Your key has been replaced");
         both.Should().HaveCount(2).And.Contain(before);
         KeysOf(maria).Should().Equal(both.Except(before));
-        (await maria.SendAsync("POST /withdrawals", """{"amount": "1"}""")).Body.Should().Contain("SUCCESS");
+        (await maria.SendAsync("POST /withdrawals?key=k", """{"amount": "1"}""")).Body.Should().Contain("SUCCESS");
         maria.ExpectNoErrors();
     }
 

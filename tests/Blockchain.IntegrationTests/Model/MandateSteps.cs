@@ -168,12 +168,12 @@ internal sealed class MandateSteps(Random random, Books books, Deployment deploy
 
     private Task<string?> CollectAsync(string payer, string collector, decimal amount) => ExpectAsync(
         _model.Collect(payer, collector, amount), collector, $"collect {payer} {Text(amount)}", "/collections",
-        new { payer, amount = Text(amount) });
+        new { payer, amount = Text(amount), key = $"{Guid.NewGuid():N}" });
 
     private Task<string?> ReverseAsync(string original, string from, string to, decimal amount, decimal left) =>
         ExpectAsync(
             _model.Reverse(from, to, amount, left), from, $"refund {original} {Text(amount)}", "/refunds",
-            new { original, amount = Text(amount) });
+            new { original, amount = Text(amount), key = $"{Guid.NewGuid():N}" });
 
     /// <returns>The id of the transfer; null if it was refused.</returns>
     private async Task<string?> ExpectAsync(bool succeeds, string client, string command, string route, object body)

@@ -48,6 +48,31 @@ public sealed class PackageTests
     }
 
     [Fact]
+    public async Task The_standard_resilience_handler_repeats_no_write()
+    {
+        await using Server bank = new(), node = new();
+        await Task.WhenAll(bank.StartAsync("bank"), node.StartNodeAsync());
+        await bank.StartClientAsync();
+        ServiceCollection services = new();
+        services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());
+        services.AddRefitGeneratedClient<IAccountApi>(PaymentApi.CreateSettings(bank.ClientUrl, bank.ClientFolder))
+            .ConfigureHttpClient(http => http.BaseAddress = new Uri(bank.ClientUrl))
+            .AddHttpMessageHandler(() => new FirstResponseLost());
+        services.AddRefitGeneratedClient<IRecordApi>(RecordBook.CreateSettings(node.Url))
+            .ConfigureHttpClient(http => http.BaseAddress = new Uri(node.Url))
+            .AddHttpMessageHandler(() => new FirstResponseLost());
+        await using ServiceProvider provider = services.BuildServiceProvider();
+        IRecordApi records = provider.GetRequiredService<IRecordApi>();
+
+        Payment paid = await provider.GetRequiredService<IAccountApi>().WithdrawAsync(new("1"), null);
+        await records.AddAsync(new("lamp"));
+        await new RecordBook(records).AddAsync("later");
+
+        (paid.Status, paid.Replayed).Should().Be(("SUCCESS", true));
+        (await records.GetAsync(0)).Records.Select(each => $"{each.Data}").Should().BeEquivalentTo("lamp", "later");
+    }
+
+    [Fact]
     public async Task Neither_package_needs_the_thread_of_its_caller()
     {
         await using Server bank = new(), node = new();
@@ -114,6 +139,18 @@ public sealed class PackageTests
         {
             cancellationToken.ThrowIfCancellationRequested();
             return Task.FromException<HttpResponseMessage>(error);
+        }
+    }
+
+    private sealed class FirstResponseLost : DelegatingHandler
+    {
+        private int _responses;
+
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            HttpResponseMessage response = await base.SendAsync(request, cancellationToken);
+            return Interlocked.Increment(ref _responses) > 1 ? response : throw new HttpRequestException("lost");
         }
     }
 

@@ -96,8 +96,9 @@ public sealed class BookkeepingHostTests
 
         foreach ((string route, string body, int status) in new[]
         {
-            ("refunds", """{"original":1,"amuont":"1"}""", 400), ("refunds", """{"original":1}""", 422),
-            ("refunds", """{"original":9223372036854775807}""", 422), ("withdrawals", """{"amount":1}""", 400),
+            ("refunds", """{"original":1,"amuont":"1"}""", 400), ("refunds?key=k", """{"original":1}""", 422),
+            ("refunds?key=k", """{"original":9223372036854775807}""", 422),
+            ("withdrawals", """{"amount":1}""", 400),
             ("batches", """{"transfers":[{"to":"x","amount":"1"}]}""", 400), ("batches", """{"transfers":[1]}""", 400),
             ("batches", """{"transfers":[{"to":"x","amount":"1","key":"k"}]}""", 422), ("batches", "{}", 400),
             ($"{site.Bank.Address}upgrade", $$"""{"account":1,"signature":"{{new string('1', 128)}}"}""", 403),

@@ -96,8 +96,12 @@ public sealed class DepositBatchTests
         DepositBody plain = new("ann", "1"), similar = plain with { Key = "K" };
 
         (await SendAsync(plain with { Key = "k" }, similar)).Results.Should().ContainSingle();
-        (await Assert.ThrowsAsync<ApiException>(() => SendAsync(similar, plain))).Type.Should().EndWith("lookalike");
-        (await SendAsync(plain, plain, plain with { DryRun = true })).Results.Should().HaveCount(2);
+        (await Assert.ThrowsAsync<ApiException>(() => SendAsync(similar, plain with { Key = "a" }))).Type.Should().EndWith("lookalike");
+        (await SendAsync(plain with { Key = "a" }, plain with { Key = "b" }, plain with { DryRun = true })).Results
+            .Should().HaveCount(2);
+        (await Assert.ThrowsAsync<ApiException>(() => SendAsync(plain with { Key = "c" }, plain))).Message
+            .Should().Contain("an idempotency key is required");
+        (await Assert.ThrowsAsync<ApiException>(() => bank.DepositAsync(plain, default))).Status.Should().Be(400);
         foreach (string deposits in new[] { "null", "[]", "[null]", """[{"account":"ann"}]""" })
         {
             using StringContent body = new($$"""{"deposits":{{deposits}}}""", Encoding.UTF8, "application/json");

@@ -48,7 +48,7 @@ public sealed class OutageRetryTests : IAsyncLifetime
         (await PostAsync("/transfers", Rent.Replace("2", "3"))).Should().Match("422*payment-key-used*");
         (await PostAsync("/transfers", Rent.Replace("{", """{"from":"bob","""))).Should().Match("400*from*");
         (await PostAsync("/transfers", Rent.Replace("rent", "new"))).Should().Match($"503{Unsent}");
-        (await PostAsync("/transfers", """{"to":"newcomer","amount":"1"}""")).Should().Match($"503{Unsent}");
+        (await PostAsync("/transfers", """{"to":"newcomer","amount":"1","key":"n"}""")).Should().Match($"503{Unsent}");
         (await PostAsync("/batches", Batch("a", "new"))).Should().Match($"503{Unsent}");
         (await _alice.Application.Queries.PendingAsync()).Should().BeEmpty();
     }

@@ -51,7 +51,7 @@ public sealed class SubmissionTests
         http.DefaultRequestHeaders.Authorization =
             new("Bearer", File.ReadAllText(Path.Combine(network.DataDirectory, "clients", "alice", "token")).Trim());
 
-        (await http.PostAsJsonAsync("/transfers", new { to = "bob", amount = "1.00" }))
+        (await http.PostAsJsonAsync("/transfers", new { to = "bob", amount = "1.00", key = "k" }))
             .StatusCode.Should().Be(HttpStatusCode.ServiceUnavailable);
     }
 }

@@ -69,8 +69,8 @@ public sealed class CutOffClubTests : IAsyncLifetime
         http.DefaultRequestHeaders.Authorization = new("Bearer", File.ReadAllLines(Path.Combine(Folder, "token"))[0]);
         http.DefaultRequestHeaders.Add("Prefer", "wait=0");
         (await http.GetAsync("/owed")).Headers.GetValues("Local-Copy").Should().Equal("stale");
-        HttpResponseMessage queued =
-            await http.PostAsJsonAsync("/collections", new { payer = "bob", amount = "3", key = "bob-may" });
+        HttpResponseMessage queued = await http.PostAsJsonAsync(
+            "/collections", new { payer = "bob", amount = "3", key = "bob-may", strict = false });
         Task<string> repeated = _club.ScriptAsync("collect bob 3 --key bob-may", exit: 1);
         await ReconnectAsync(pending: 1);
 

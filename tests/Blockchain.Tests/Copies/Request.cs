@@ -48,15 +48,15 @@ internal sealed record Request(Adapter Adapter, string Text)
         "GET /owed", "GET /mandate", "GET /statement", "GET /statement?format=csv", "GET /history",
         "GET /transfers?key=big", "GET /transfers?key=0017", $"GET /transfers/{ClubRun.Gift}", "GET /transfers/held",
         $"DELETE /transfers/{ClubRun.Gift}", "DELETE /owed/notices", "POST /owed/forgive {'row':'ann-may'}",
-        "POST /transfers {'to':'cy','amount':'11','key':'big'}", "POST /withdrawals {'amount':'1'}",
+        "POST /transfers {'to':'cy','amount':'11','key':'big'}", "POST /withdrawals {'amount':'1','key':'out'}",
         "POST /transfers {'to':'cy','amount':'12','dryRun':true}",
-        $"POST /refunds {{'original':'{ClubRun.Gift}','amount':'1'}}",
+        $"POST /refunds {{'original':'{ClubRun.Gift}','amount':'1','key':'back'}}",
         "POST /batches {'transfers':[{'to':'cy','amount':'1','key':'0017'},{'to':'ann','amount':'1','key':'prize'}]}",
         "POST /allowances {'collector':'ann','amount':'1'}", "POST /guardians {'threshold':1,'guardians':['ann']}",
         "POST /display-name {'text':'Club'}", $"POST /approvals/key {{'account':'ann','publicKey':'{PublicKey}'}}",
-        "POST /approvals/correction {'original':3}", $"POST /collections {{{AnnsDues}}}",
-        $"POST /collections {{{AnnsDues},'strict':true}}", $"POST /collections/list {{'transfers':[{{{AnnsDues}}}]}}",
-        "POST /owed/collect {}", "POST /owed/collect {'strict':true}", "POST /owed/collect {'row':'bob-may'}",
+        "POST /approvals/correction {'original':3}", $"POST /collections {{{AnnsDues},'strict':false}}",
+        $"POST /collections {{{AnnsDues}}}", $"POST /collections/list {{'transfers':[{{{AnnsDues}}}]}}",
+        "POST /owed/collect {'strict':false}", "POST /owed/collect {}", "POST /owed/collect {'row':'bob-may'}",
         "POST /owed/collect {'dryRun':true}", "POST /page/lists?collect=true&allowSimilar=false dues.csv",
         "POST /page/lists?collect=true&allowSimilar=false&reviewed=4 dues.csv",
         "POST /page/lists?collect=false&allowSimilar=false&reviewed=4 bills.csv",
@@ -73,7 +73,8 @@ internal sealed record Request(Adapter Adapter, string Text)
 
     public bool IsList => Has(".csv", "--owed", "/owed/collect", "'transfers'");
 
-    public bool IsStrict => Has("strict", "/page/");
+    public bool IsStrict =>
+        Has("--strict", "/page/") || (Has("/collections {", "/owed/collect") && !Has("'strict':false", "'row'"));
 
     public bool Overrides => Has("--owed bob", "'row'");
 

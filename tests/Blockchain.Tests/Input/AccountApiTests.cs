@@ -56,13 +56,13 @@ public sealed class AccountApiTests : IAsyncLifetime
             Body(""","memo":"\ud800" """), "[]", Sample("unknown-members.json"), Sample("amount-number.json"),
         })
         {
-            (await PostAsync(body)).Status.Should().Be(400, body);
+            (int status, JsonNode problem) = await PostAsync(body);
+            $"{status} {problem["detail"]}".Should().StartWith("400", body).And.NotContain("key is required");
         }
 
-        JsonNode preview = (await PostAsync(Body(""","dryRun":true,"colour":{}"""))).Body;
+        JsonNode preview = (await PostAsync(Body(""","dryRun":true"""))).Body;
 
         ((string?)preview["status"]).Should().Be("READY");
-        preview["warnings"]!.AsArray().Single()!.ToString().Should().Contain("colour");
         using IAccountApi api = Connect();
         (await api.GetHistoryAsync()).Transfers.Should().BeEmpty();
     }
@@ -161,8 +161,8 @@ public sealed class AccountApiTests : IAsyncLifetime
     [Fact]
     public async Task The_first_scrape_includes_what_happened_before_it()
     {
-        await PostAsync(Body(""));
-        await PostAsync(Body(""));
+        await PostAsync(Body(""), "Idempotency-Key:a");
+        await PostAsync(Body(""), "Idempotency-Key:b");
         using HttpClient http = Authorized();
 
         (await http.GetStringAsync("/metrics")).Should().MatchRegex(@"blockchain_transfers_settled_total\S* 2\s")

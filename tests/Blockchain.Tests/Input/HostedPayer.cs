@@ -14,6 +14,8 @@ internal sealed class HostedPayer : IAsyncDisposable
 
     public SmallNetwork Network { get; private set; } = null!;
 
+    public ClientHost Host => _alice;
+
     public ClientHost Bob { get; private set; } = null!;
 
     public IAccountApi Api { get; private set; } = null!;

@@ -16,14 +16,14 @@ public sealed class OrderRejectionTests : IAsyncLifetime
         const string NoEve = "there is no account named eve.";
         foreach ((string command, string route, string body, string summary, string? advice) in new[]
         {
-            ("t eve 1", "/transfers", """{"to":"eve","amount":"1","ignored":1}""", NoEve, "list-accounts"),
+            ("t eve 1", "/transfers", """{"to":"eve","amount":"1"}""", NoEve, "list-accounts"),
             ("collect eve 1", "/collections", """{"payer":"eve","amount":"1"}""", NoEve, "list-accounts"),
             ("refund 99", "/refunds", """{"original":99}""", "99 is not a settled transfer.", "list-transfers"),
             ("refund 1", "/refunds", """{"original":1}""", "1 is not a settled transfer.", "withdraw"),
             ("allow 2 1", "/allowances", """{"collector":2,"amount":"1"}""", "an account cannot name itself.", null),
         })
         {
-            (int status, JsonNode problem) = await _alice.PostAsync(route, body);
+            (int status, JsonNode problem) = await _alice.PostAsync(route, body, key: "k");
             (int exit, string output) = await _alice.RunAsync(command, json: true);
 
             (status, exit).Should().Be((422, 1), command);
@@ -48,7 +48,8 @@ public sealed class OrderRejectionTests : IAsyncLifetime
             ("/allowances", """{"collector":1,"amount":"1","memo":"x"}"""),
         })
         {
-            (await _alice.PostAsync(route, body)).Status.Should().Be(400, body);
+            (int status, JsonNode problem) = await _alice.PostAsync(route, body);
+            $"{status} {problem["detail"]}".Should().StartWith("400", body).And.NotContain("key is required");
         }
     }
 }

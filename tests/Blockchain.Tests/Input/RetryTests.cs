@@ -120,7 +120,7 @@ public sealed class RetryTests : IAsyncLifetime
 
         // The pending transfer comes first, and takes the last 1.00.
         await _alice.StopBankAsync();
-        await _alice.PostAsync("/transfers", """{"to":"bob","amount":"1"}""", "wait=0");
+        await _alice.PostAsync("/transfers", """{"to":"bob","amount":"1","key":"last"}""", "wait=0");
         (await _alice.Api.WithdrawAsync(new("1"), "w")).Status.Should().Be("ABORT");
         (await _alice.PostAsync("/batches", """{"transfers":[{"to":"bob","amount":"1","key":"a"}]}"""))
             .Status.Should().Be(422);

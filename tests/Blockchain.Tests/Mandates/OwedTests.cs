@@ -283,8 +283,8 @@ public sealed class OwedTests
         (await http.PostAsJsonAsync("/owed/collect", new { key = "a1" }))
             .StatusCode.Should().Be(HttpStatusCode.BadRequest);
         (await http.PostAsJsonAsync("/owed/forgive", new { row = "a3" })).EnsureSuccessStatusCode();
-        (await CollectAsync(new { strict = true, dryRun = true })).Should().Equal("HELD", "HELD", "HELD");
-        (await CollectAsync(new { })).Should().Equal("HELD", "SUCCESS", "HELD");
+        (await CollectAsync(new { dryRun = true })).Should().Equal("HELD", "HELD", "HELD");
+        (await CollectAsync(new { strict = false })).Should().Equal("HELD", "SUCCESS", "HELD");
         (await CollectAsync(new { row = "a1", dryRun = true })).Should().Equal("READY");
         (await http.GetStringAsync("/owed")).Should().Contain("a1").And.NotContainAny("a2", "a3");
         (await club.Site.BalancesAsync()).Should().Be("club 13.00, ann 7.00, ben 10.00");

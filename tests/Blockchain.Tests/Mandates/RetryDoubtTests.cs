@@ -21,13 +21,25 @@ public sealed class RetryDoubtTests
     }
 
     [Fact]
+    public async Task A_program_can_waive_the_hold_and_its_collection_without_a_key_leaves_no_debt()
+    {
+        await using Club club = await StartAsync("dues", "t club 1");
+
+        (await club.Api("club").CollectAsync(new("ann", "99"), null)).Status.Should().Be("ABORT");
+        (await club.Api("club").CollectAsync(new("ann", "4.50", "dues") { Strict = false }, "may")).Status
+            .Should().Be("SUCCESS");
+
+        (await club.RunAsync("club", "owed")).Should().NotContain("99.00");
+    }
+
+    [Fact]
     public async Task Any_other_transfer_is_a_doubt()
     {
         await using Club club = await StartAsync("dues", "t club 1");
 
         (await club.RunAsync("club", $"{Retry("dues")} --strict", exit: 1, json: true))
             .Should().ContainAll("collection-held", "ann has sent you 1.00");
-        (await club.Api("club").Awaiting(api => api.CollectAsync(new("ann", "4.50", "dues") { Strict = true }, "may"))
+        (await club.Api("club").Awaiting(api => api.CollectAsync(new("ann", "4.50", "dues"), "may"))
             .Should().ThrowAsync<Refit.ApiException>()).Which.Content.Should().Contain("collection-held");
         (await club.RunAsync("club", Retry("dues"), exit: 1, answer: "n"))
             .Should().Match("warning: this may have been paid by hand*4.50*anyway?*not confirmed*");

@@ -9,6 +9,10 @@ namespace Blockchain.Client.Api;
 /// <summary>The steps that every request that writes to the ledger takes.</summary>
 internal static partial class OrderHandler
 {
+    private const string KeyRequired = "an idempotency key is required, so that a retry cannot pay twice. Add the "
+        + "member 'key' or the header Idempotency-Key, with a value that names this order, such as an invoice number, "
+        + "and send the same value with every attempt.";
+
     /// <summary>Waits until the client can pay, and checks the account that the caller expects to pay from.</summary>
     public static Task<ApiResponse> WhenReadyAsync(
         Requirement requirement, RequestFields fields, ApiRequest request, ClientApplication app,
@@ -22,18 +26,21 @@ internal static partial class OrderHandler
     /// <summary>The handler of a route that takes one order.</summary>
     /// <param name="names">Its fields besides <c>key</c> and <c>dryRun</c>.</param>
     /// <param name="required">The error if <paramref name="read"/> returns null.</param>
-    public static OwnerHandler Create(
-        string[] names, string required, Func<RequestFields, Order?> read, bool ignoresUnknown = false) =>
+    public static OwnerHandler Create(string[] names, string required, Func<RequestFields, Order?> read) =>
         async (request, app) =>
         {
             RequestFields fields = await RequestFields.ReadAsync(request, names);
-            string? error = ignoresUnknown ? fields.Error : fields.StrictError;
-            if (error is not null || read(fields) is not { } order)
+            if (fields.StrictError is not null || read(fields) is not { } order)
             {
-                return ApiResponse.BadRequest(error ?? required);
+                return ApiResponse.BadRequest(fields.StrictError ?? required);
             }
 
             order = order with { Memo = fields["memo"] ?? "", Key = fields["key"], IsStrict = fields.IsStrict };
+            if (order is MoneyOrder or RefundOrder && order is { Key: null, Invalid: null } && !fields.DryRun)
+            {
+                return ApiResponse.BadRequest(KeyRequired);
+            }
+
             BankWait wait = app.Wait(limit: WaitLimit(request));
             return order.Invalid?.ToProblem() ?? await WhenReadyAsync(
                 order.Requirement, fields, request, app, async op =>
@@ -53,7 +60,6 @@ internal static partial class OrderHandler
             app.Session.Told(settled.Event.Block.Transfer.Id);
         }
 
-        result = result with { Warnings = [.. fields.Warnings, .. result.Warnings] };
         Payment payment = result.ToPayment() with { DryRun = fields.DryRun };
         ApiResponse response = result is TransferResult.Pending
             ? new ApiResponse(202, payment).WithHeader("Location", $"{ClientRoutes.Transfers}/{payment.Id}")

@@ -46,8 +46,8 @@ internal static class OwnerRoutes
             OrderHandler.Create(
                 ["to", "amount", "memo", "from"], $"'to' and 'amount' are required: {Expected}.",
                 static fields =>
-                    (fields["to"], fields["amount"]) is ({ } to, { } amount) ? new MoneyOrder(to, amount) : null,
-                ignoresUnknown: true)) with { Tags = ["blockchain", TransferTag] },
+                    (fields["to"], fields["amount"]) is ({ } to, { } amount) ? new MoneyOrder(to, amount) : null))
+            with { Tags = ["blockchain", TransferTag] },
         Order<WithdrawalRequest, Payment>(
             "/withdrawals", "createWithdrawal", "Takes money out of the ledger.",
             OrderHandler.Create(

@@ -8,35 +8,30 @@ namespace Blockchain.Client.Api;
 
 /// <summary>
 /// The fields of a request that moves money, from its JSON body, query and idempotency headers. Model binding drops
-/// unknown members and keeps one of two values; here the first becomes a warning and the second an error.
+/// unknown members and keeps one of two values. Here both are errors: a misspelled amount would refund everything.
 /// </summary>
 internal sealed partial class RequestFields
 {
-    private const int MaxWarnings = 20;
     private static readonly string[] KeyHeaders = ["Idempotency-Key", "X-Idempotency-Key"];
     private readonly Dictionary<string, (string Value, string Source)> _values = [];
-    private readonly List<string> _warnings = [];
     private readonly string[] _names;
     private JsonElement? _rows;
     private string? _unknown;
 
     private RequestFields(string[] names) => _names = names;
 
-    /// <summary>Why the request is malformed; null if it is not.</summary>
-    public string? Error { get; private set; }
-
-    /// <summary>Like <see cref="Error"/>, but an unknown field is an error too: a misspelled amount would otherwise
-    /// refund everything. Only <c>POST /transfers</c> must keep accepting them.</summary>
+    /// <summary>Why the request is malformed, or which of its fields is unknown; null if it is valid.</summary>
     public string? StrictError => Error ?? (_unknown is null ? null : $"{_unknown} is unknown.");
-
-    public IReadOnlyList<string> Warnings => _warnings;
 
     /// <summary>The member <c>guardians</c>; null if it is absent.</summary>
     public IReadOnlyList<string>? Guardians { get; private set; }
 
     public bool DryRun => this["dryrun"] == bool.TrueString;
 
-    public bool IsStrict => this["strict"] == bool.TrueString;
+    /// <summary>True unless the caller says otherwise, or answers the question by naming one held row.</summary>
+    public bool IsStrict => this["strict"] is { } strict ? strict == bool.TrueString : this["row"] is null;
+
+    private string? Error { get; set; }
 
     /// <summary>A field by its lower-case name; null if it is absent or null.</summary>
     public string? this[string name] => _values.GetValueOrDefault(name).Value;
@@ -151,11 +146,6 @@ internal sealed partial class RequestFields
         if (!_names.Contains(name))
         {
             _unknown ??= source;
-            if (_warnings.Count <= MaxWarnings)
-            {
-                _warnings.Add(_warnings.Count < MaxWarnings ? $"{source} is unknown and was ignored." : "and more");
-            }
-
             return;
         }
 

@@ -62,7 +62,9 @@ internal static class NodeProblems
     public static string? Expected(HttpRequest request) =>
         !HttpMethods.IsPost(request.Method) ? null : request.Path.Value?.TrimEnd('/') switch
         {
-            NodeRoutes.Records => "the body must be a JSON object with 'data': a string, an object or an array",
+            NodeRoutes.Records =>
+                "the body must be a JSON object with 'data': a string, an object or an array. Its only other member is "
+                + "'key'",
             NodeRoutes.Transactions =>
                 "the body must be a JSON object: a transaction, or 'hex' with its bytes in hexadecimal digits",
             NodeRoutes.Blocks => "the body must be a JSON object with 'hex': the block's bytes in hexadecimal digits",

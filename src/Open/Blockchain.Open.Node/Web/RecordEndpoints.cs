@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text;
 using Blockchain.Core.Bytes;
 using Blockchain.Host.Http;
 using Blockchain.Open.Core.Chain;
@@ -17,13 +18,19 @@ namespace Blockchain.Open.Node.Web;
 /// <summary>Records of applications, for programs that sign nothing themselves.</summary>
 internal sealed class RecordEndpoints(NodeService service)
 {
+    private const int MaxKeyLength = 128;
+
+    private const string KeyRequired = "an idempotency key is required, so that a retry cannot store the record twice. "
+        + "Add the member 'key' or the header Idempotency-Key, with a value that names this record, such as a UUID, "
+        + "and send the same value with every attempt.";
+
     /// <summary>Adds the routes.</summary>
     public void Map(WebApplication app)
     {
         app.MapGet(NodeRoutes.Records, ListAsync).WithSummary("Application records, in chain order.")
             .ProducesProblem(400).ProducesProblem(503);
         app.MapPost(NodeRoutes.Records, AddAsync)
-            .WithSummary("Submits a record, signed with a single-use key, and responds once it is on disk.")
+            .WithSummary("Submits a record, at most once per idempotency key, and responds once it is on disk.")
             .ProducesProblem(400).ProducesProblem(413).ProducesProblem(415).ProducesProblem(503);
     }
 
@@ -59,14 +66,16 @@ internal sealed class RecordEndpoints(NodeService service)
         : null;
 
     private async Task<Results<Ok<SubmitAnswerDto>, ProblemHttpResult>> AddAsync(
-        RecordRequest body, CancellationToken cancel)
+        RecordRequest body, HttpRequest request, CancellationToken cancel)
     {
         if (RecordText.Write(body.Data) is not { } text)
         {
             return Problems.BadRequest("'data' must be a string, an object or an array.");
         }
 
-        byte[] seed = RandomNumberGenerator.GetBytes(Ed25519.SeedBytes);
+        // Ed25519 is deterministic, so every node makes the same transaction of a repeat, and none stores its key.
+        string key = KeyOf(body, request);
+        byte[] seed = SHA256.HashData(Encoding.UTF8.GetBytes($"blockchain/record-key/1 {key.Length} {key}{text}"));
         Transaction.Record record = new(0, text, Ed25519.Platform.DeriveKey(seed), default);
         if (TransactionForm.Check(record) is var refusal && refusal != Refusal.None)
         {
@@ -75,6 +84,22 @@ internal sealed class RecordEndpoints(NodeService service)
 
         record = record.WithSignature(Ed25519.Platform.Sign(seed, record.SignedBytes(service.GenesisHash)));
         return NodeProblems.Answer(await service.SubmitAsync(record, cancel));
+    }
+
+    private static string KeyOf(RecordRequest body, HttpRequest request)
+    {
+        // The header's draft standard puts the key in quotes.
+        IEnumerable<string?> headers = request.Headers["Idempotency-Key"].Concat(request.Headers["X-Idempotency-Key"])
+            .Select(static value => value is ['"', .. var inner, '"'] ? inner : value);
+        string[] keys = [.. headers.Append(body.Key).OfType<string>().Distinct()];
+        string? error = keys switch
+        {
+            _ when request.Query.Count > 0 => "a record takes no query parameters.",
+            [] => KeyRequired,
+            [{ Length: > 0 and <= MaxKeyLength }] => null,
+            _ => $"give one idempotency key, of 1 to {MaxKeyLength} characters.",
+        };
+        return error is null ? keys[0] : throw new NodeRequestException(Problems.BadRequest(error));
     }
 
     private static Record ToRecord(Transaction.Record record, int height) =>

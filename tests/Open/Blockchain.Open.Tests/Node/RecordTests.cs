@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using Blockchain.Records;
 using Blockchain.Tests;
@@ -32,6 +33,35 @@ public sealed class RecordTests : IDisposable
         (await all.ReadAsync()).Select(static record => record.Height).Should().HaveCount(3).And.BeInAscendingOrder();
         (await all.AddAsync(new string('x', 10_001))).Reason.Should().Contain("a record has 1 to 10,000 characters");
         (await all.AddAsync(17)).Reason.Should().Contain("'data' must be a string, an object or an array");
+    }
+
+    [Fact]
+    public async Task A_record_needs_a_key_and_is_stored_once_per_key()
+    {
+        await using HostedNode node = await HostedNode.StartAsync(1, _folder.Path, Pace);
+        using RecordBook book = RecordBook.Open(node.Url);
+        using HttpClient http = new() { BaseAddress = new Uri(node.Url) };
+
+        (await PostAsync("""{"data":"a"}""")).Should().Match("400*'key' or the header Idempotency-Key*");
+        (await PostAsync("""{"data":"a","key":"k","dryRun":true}""")).Should().Match("400*");
+        (await PostAsync("""{"data":"a","key":"k"}""", query: "?dryRun=true")).Should().Match("400*");
+        (await PostAsync("""{"data":"a","key":"k"}""", header: "other")).Should().Match("400*one idempotency key*");
+        string first = await PostAsync("""{"data":"a","key":"k"}""");
+        (await PostAsync("""{"data":"a"}""", header: "k")).Should().Be(first).And.StartWith("200");
+        await book.AddAsync("b");
+        await book.AddAsync("b");
+        (await PostAsync("""{"data":"a"}""", header: "\"k\"")).Should().Be(first, "it is in a block by now");
+
+        (await book.ReadAsync()).Select(static each => $"{each.Data}").Should().BeEquivalentTo("a", "b", "b");
+
+        async Task<string> PostAsync(string json, string? header = null, string query = "")
+        {
+            using StringContent body = new(json, Encoding.UTF8, "application/json");
+            body.Headers.Add("Idempotency-Key", header is null ? [] : [header]);
+            using HttpResponseMessage response = await http.PostAsync($"/records{query}", body);
+            return $"{(int)response.StatusCode} {JsonNode.Parse(await response.Content.ReadAsStringAsync())!["detail"]}"
+                + (response.IsSuccessStatusCode ? await response.Content.ReadAsStringAsync() : "");
+        }
     }
 
     [Fact]
