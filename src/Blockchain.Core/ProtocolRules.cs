@@ -38,4 +38,8 @@ public enum ProtocolRules
     /// contain the value of <see cref="All"/>, so this rule is taken out by setting a flag instead of clearing one.
     /// </summary>
     NoPredecessor = 256,
+
+    /// <summary>A client sends its stored transfers although the account has paid from another device. This rule too is
+    /// taken out by setting a flag.</summary>
+    NoHold = 512,
 }

@@ -292,7 +292,10 @@ public static class ClientVerb
             case ClientEvent.Installed or ClientEvent.Following:
                 Console.Out.WriteLine((await session.NamesAsync()).Of(happened));
                 break;
-            case ClientEvent.BankUnreachable or ClientEvent.Held:
+            case ClientEvent.Held { State: var state }:
+                Console.Error.WriteLine($"{Wording.Numbers.Of(happened)} {HeldText.Commands(state)}");
+                break;
+            case ClientEvent.BankUnreachable:
                 Console.Error.WriteLine(Wording.Numbers.Of(happened));
                 break;
         }

@@ -45,8 +45,8 @@ internal sealed class EarlierPayments(IClientSession session)
             return [];
         }
 
-        ForeignTransfer[] held =
-            Array.FindAll(await _queries.ForeignAsync(), each => each.IsHeld && TryTell(each.Transfer.Id));
+        HeldTransfer[] held =
+            Array.FindAll(await _queries.HeldAsync(), each => each.IsHeld && TryTell(each.Transfer.Id));
         List<Transfer> copied =
             [.. session.Unfinished.Where(each => session.Internals.IsCopied(each.Id) && TryTell(each.Id))];
         copied.ForEach(each => session.Told(each.Id));
@@ -68,7 +68,7 @@ internal sealed class EarlierPayments(IClientSession session)
             return [];
         }
 
-        (Transfer[] pending, ForeignTransfer[] foreign) = await _queries.UnsettledAsync();
+        (Transfer[] pending, HeldTransfer[] foreign) = await _queries.UnsettledAsync();
         Transfer[] ended = [.. collections.Except(pending).Except(foreign.Select(each => each.Transfer))];
         Dictionary<TransferId, long> settled = await _queries.BlocksOfAsync(ended);
         return Array.FindAll(ended, each => !settled.ContainsKey(each.Id) && TryTell(each.Id));

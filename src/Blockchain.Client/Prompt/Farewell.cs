@@ -44,7 +44,7 @@ public sealed class Farewell(IClientSession session, TimeProvider time, Action<s
         }
 
         // Held transfers were reported at the start.
-        ForeignTransfer[] foreign = await _queries.ForeignAsync();
+        HeldTransfer[] foreign = await _queries.HeldAsync();
         HeldText.Lines(Array.FindAll(foreign, each => !each.IsHeld)).ToList().ForEach(tell);
         untold =
         [

@@ -216,7 +216,7 @@ public sealed class PromptSession : IDisposable
                     Reply reply = await Confirmation.RunAsync(
                         read.Command, (step, _) => _runner.RunAsync(step, cancellationToken), _ask, cancellationToken);
                     _watch.Listed = reply.IsError ? [] : _watch.Listed;
-                    if (reply.Json is not TransferAnswer { Replayed: false })
+                    if (reply.Json is not TransferAnswer { Replayed: false } || read.Command is Command.SendHeld)
                     {
                         Show(reply.WithoutSecretsOf(read.Source));
                     }

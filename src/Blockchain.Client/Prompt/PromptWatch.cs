@@ -219,6 +219,11 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 _tokens.Remove(id);
                 _accepted.Remove(id);
                 return $"{Wording.Of(retry)}: withdrawn, because {cause}";
+            case ClientEvent.Held { Transfer: var held, State: var state } when _accepted.Remove(held.Id):
+                _tokens.Remove(held.Id);
+                return _earlier.TryTell(held.Id)
+                    ? $"{Wording.Of(held)}: {Wording.Of(happened)} {HeldText.Commands(state)}"
+                    : null;
             case ClientEvent.Held or ClientEvent.SentAhead or ClientEvent.Released:
             case ClientEvent.ReplyHeard { Word: "REPLY" } when IsTraced:
 

@@ -56,11 +56,12 @@ public sealed record ClientState
     /// taken to belong to the bank's history.</summary>
     internal IReadOnlyDictionary<TransferId, BlockRef>? IntentAnchors { get; init; }
 
-    /// <summary>The stored <see cref="ClientProcess.Doubtful"/>.</summary>
-    internal ImmutableHashSet<TransferId> DoubtfulIntents { get; init; } = [];
+    /// <summary>What the last <see cref="ClientOutput.StoreHolds"/> has stored.</summary>
+    internal ImmutableHashSet<TransferId> Holds { get; init; } = [];
 
-    /// <summary>Whether a payment from another device makes the stored transfers doubtful.</summary>
-    internal bool DoubtsAfterPaymentsElsewhere { get; init; }
+    /// <summary>The transfers that are noted as settled, but whose blocks a crash has lost. They must not pass for
+    /// payments from another device when they settle again.</summary>
+    internal IReadOnlySet<TransferId> FinishedIntents { get; init; } = ImmutableHashSet<TransferId>.Empty;
 
     /// <summary>The key changes that led to its key, oldest first.</summary>
     internal IReadOnlyList<KeyHandover> KeyHandovers { get; init; } = [];

@@ -16,9 +16,9 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     /// <summary>Calls every client by the name that it has in a ledger.</summary>
     public static Wording With(LedgerState ledger) => new(id => ledger.Find(id)?.Name);
 
-    internal static string HeldAdvice(bool canSend) => canSend
-        ? "is held for review, because it may have been paid from another device. Send it from the account page's "
-            + "Overview, or cancel it."
+    internal static string HeldAdvice(HoldState state) => state == HoldState.PaidElsewhere
+        ? "is held for review, because it may have been paid from another device. Check the account's history, and "
+            + "then send it or cancel it."
         : "is held and will not be sent: it was entered on an earlier history. Cancel it, and enter it again if it is "
             + "still due.";
 
@@ -79,7 +79,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     {
         ClientEvent.Accepted { Transfer: var transfer } => $"{Of(transfer)}: accepted as {transfer.Id}",
         ClientEvent.Rejected rejected => $"transfer {rejected.Id} is refused: {Of(rejected.Reason)}",
-        ClientEvent.Held held => $"transfer {held.Transfer.Id} {HeldAdvice(held.CanSend)}",
+        ClientEvent.Held held => $"transfer {held.Transfer.Id} {HeldAdvice(held.State)}",
         ClientEvent.Requested requested => $"request {requested.Token}: {Of(requested.Transfers)}",
         ClientEvent.ReplyHeard heard => $"{Heard(heard)}   {heard.Heard}/{heard.Needed}",
         ClientEvent.Entered entered => $"request {entered.Token} enters the critical section",

@@ -74,7 +74,7 @@ internal sealed class ChainRepair(string folder, ClientIdentity identity)
 
         if (fetched is { State: var ledger })
         {
-            DoubtFile.DoubtAll(folder);
+            HoldFile.HoldAll(folder);
             ChainSwap.Install(ChainSwap.Stage(_chain, _blocks, ledger), _chain);
             CheckpointFile.Write(_markPath, new StoredMark(ledger.Count, ledger.Head, fetched.Checkpoint));
             DownloadMark.Delete(folder);

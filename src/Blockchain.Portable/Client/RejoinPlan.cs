@@ -53,9 +53,9 @@ internal sealed record RejoinPlan(
         RejoinEntry Hold(Transfer transfer)
         {
             IntentOrigin origin = folder.IntentOrigins[transfer.Id].Abandon(transfer, old);
-            ForeignTransfer foreign = new(transfer, origin, folder.Identity.Name, IsHeld: true);
+            HeldTransfer held = new(transfer, origin, folder.Identity.Name, HoldState.OtherHistory);
             return new(
-                $"{transfer.Id}", transfer.UnixMs, foreign.Names.Of(transfer), transfer.Memo, transfer.PaymentKey);
+                $"{transfer.Id}", transfer.UnixMs, held.Names.Of(transfer), transfer.Memo, transfer.PaymentKey);
         }
     }
 

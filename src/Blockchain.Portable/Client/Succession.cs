@@ -62,7 +62,7 @@ internal sealed class Succession(string data, string name)
         from transfer in old.OpenIntents
         where !old.Ledger.TryFind(transfer.Id, out _, out _)
         let origin = old.IntentOrigins[transfer.Id].Abandon(transfer, old.Ledger)
-        let names = new ForeignTransfer(transfer, origin, old.Identity.Name, IsHeld: true).Names
+        let names = new HeldTransfer(transfer, origin, old.Identity.Name, HoldState.OtherHistory).Names
         select $"Pending: {names.Of(transfer)}{Detail("memo", transfer.Memo)}{Detail("key", transfer.PaymentKey)}.";
 
     private static IEnumerable<string> ListUnpaid(ClientFolder old, Account own)

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 
@@ -33,6 +34,12 @@ internal sealed class ClientDisk
 
     /// <summary>The anchor that was written with each intent.</summary>
     public Dictionary<TransferId, BlockRef> Anchors { get; } = [];
+
+    /// <summary>The transfers that may have been paid from another device, flushed.</summary>
+    public ImmutableHashSet<TransferId> Holds { get; set; } = [];
+
+    /// <summary>The intents that were noted as settled when this life began, and that the chain lacked.</summary>
+    public HashSet<TransferId> Finished { get; private set; } = [];
 
     /// <summary>The intents that the client gave up. A crash may come before it has told its user.</summary>
     public HashSet<TransferId> Erased { get; } = [];
@@ -176,7 +183,10 @@ internal sealed class ClientDisk
 
         Transfer[] intents = [.. order.Where(open.ContainsKey).Select(id => open[id])];
         Revived.UnionWith(open.Keys.Where(Erased.Contains));
+        Finished = [.. _intents.Where(record => record.Transfer is null).Select(record => record.Id)];
+        Finished.RemoveWhere(id => ledger.TryFind(id, out _, out _));
         _intents.Clear();
+        _intents.AddRange(intents.Length > 0 ? Finished.Select(id => new IntentRecord(0, null, id)) : []);
         _intents.AddRange(intents.Select(transfer => new IntentRecord(0, transfer, transfer.Id)));
         _flushedIntents = _intents.Count;
         _kept.Clear();

@@ -42,6 +42,9 @@ internal sealed class ClientStore(World world, SimulatedClient host)
                 _erased.AddRange(erase.Ids);
                 _intentsWaiting = true;
                 break;
+            case ClientOutput.StoreHolds holds:
+                host.Disk.Holds = [.. holds.Ids];
+                return;
             case ClientOutput.Store store:
                 host.Disk.Append(store.From, world.Wire.Copy(store.Blocks));
                 return;

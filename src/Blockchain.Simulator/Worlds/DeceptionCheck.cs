@@ -125,6 +125,8 @@ internal sealed class DeceptionCheck(World world)
                 Require(IsGenuine(settled.Index, settled.Block), host, "reported a forged outcome");
                 _reported.Add(settled.Block.Transfer.Id);
                 break;
+            case ClientEvent.Held { State: HoldState.PaidElsewhere } when world.Users.MayHavePaidElsewhere(host):
+                break;
             case ClientEvent.Held { Transfer.Id: var id }:
                 Require(
                     (Faces.Count() > 1 || world.Checks.Recovery.HasForked)

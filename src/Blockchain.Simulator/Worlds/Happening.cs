@@ -328,6 +328,9 @@ public enum Happening
 
     /// <summary>Clients that crashed between two pages of a download.</summary>
     CrashBetweenPages,
+
+    /// <summary>Transfers that were held because their owner had paid from a second device.</summary>
+    PaidElsewhere,
 }
 
 /// <summary>Counts of what happened.</summary>

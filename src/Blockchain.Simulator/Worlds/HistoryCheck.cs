@@ -30,6 +30,9 @@ internal sealed class TransferOperation(SimulatedClient client, int to, Money am
     /// <summary>The user saw that it is held.</summary>
     public bool Held { get; set; }
 
+    /// <summary>The user chose to send it although it was held.</summary>
+    public bool Released { get; set; }
+
     /// <summary>The user canceled it in time. A crash may still undo that before it is reported.</summary>
     public bool Canceled { get; set; }
 

@@ -36,10 +36,17 @@ internal sealed class Maintenance(World world)
             () => world.Schedule.After(Random.Between(100, 3_000), () => Rejoin(client))));
     }
 
-    public void OnHeld(SimulatedClient client, Transfer transfer)
+    /// <summary>The user cancels a held transfer, or finds that it is still due and sends it.</summary>
+    public void OnHeld(SimulatedClient client, ClientEvent.Held held)
     {
         world.Coverage.Count(Happening.HeldTransfer);
-        client.AfterInThisLife(Random.Between(1, 1_000), () => client.Step(new ClientInput.Cancel(transfer.Id)));
+        TransferId id = held.Transfer.Id;
+        bool sends = held.State == HoldState.PaidElsewhere && Random.PerMille(500);
+        client.AfterInThisLife(Random.Between(1, 1_000), () =>
+        {
+            world.Users.Transfers[id].Released |= sends;
+            client.Step(sends ? new ClientInput.SendHeld(id) : new ClientInput.Cancel(id));
+        });
     }
 
     private static int? FindDivergence(IEnumerable<Hash> hashes, BankProcess bank) => hashes

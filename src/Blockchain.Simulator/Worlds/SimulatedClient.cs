@@ -95,7 +95,7 @@ internal sealed class SimulatedClient
     public long SettledSeen { get; set; }
 
     /// <summary>Its disk.</summary>
-    public ClientDisk Disk { get; } = new();
+    public ClientDisk Disk { get; set; } = new();
 
     /// <summary>Its connections.</summary>
     public ClientLinks Links => _links;
@@ -171,6 +171,8 @@ internal sealed class SimulatedClient
             Checkpoint = Disk.Checkpoint,
             Intents = intents,
             IntentAnchors = Disk.Anchors,
+            Holds = [.. Disk.Holds.Intersect(intents.Select(transfer => transfer.Id))],
+            FinishedIntents = Disk.Finished,
             KeyHandovers = [.. Handovers.TakeLast(Limits.KeyHandovers)],
             MaxBatch = _world.MaxBatch,
             AlwaysReplies = _world.Options.Script?.AlwaysReplies ?? (_world.HasMixedReplies && Place % 2 == 1),

@@ -58,7 +58,7 @@ internal sealed class Users(World world)
                 break;
             case ClientEvent.Held held:
                 Find(client, held.Transfer.Id).Held = true;
-                world.Maintenance.OnHeld(client, held.Transfer);
+                world.Maintenance.OnHeld(client, held);
                 break;
             case ClientEvent.Alarm or ClientEvent.JoinRefused { Reason: JoinRefusal.Forked }:
                 world.Maintenance.OnAlarm(client);
@@ -89,6 +89,12 @@ internal sealed class Users(World world)
 
         _members = [.. view.Members.Select(one => one.Id)];
     }
+
+    /// <summary>Whether a client's account has a payment that this life of the client was not asked for.</summary>
+    public bool MayHavePaidElsewhere(SimulatedClient client) => _transfers.Any(each =>
+        each.Value.Client.Name == client.Name
+            && (each.Value.Client != client || each.Value.Invoked <= client.StartedMs)
+            && client.Process!.Ledger.TryFind(each.Key, out _, out _));
 
     /// <summary>A user pays what a script says.</summary>
     public void Pay(SimulatedClient client, int to, Money amount) =>

@@ -339,6 +339,11 @@ internal sealed class World
             RunUntil(Schedule.Now + DishonestBank.DurationMs, () => false);
             deception.Finish();
         }
+        else if (hasRoom && Plan.Chosen.HasFlag(Fault.Crash) && _admission.PerMille(300))
+        {
+            AwaitOpenAdmission();
+            new SecondDevice(this, _admission).Run();
+        }
     }
 
     // The operator's last restriction would rightly refuse newcomers.

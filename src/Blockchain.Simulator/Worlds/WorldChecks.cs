@@ -412,6 +412,8 @@ internal sealed class WorldChecks(World world)
             case ClientEvent.JoinRefused { Reason: var reason } when !IsJustified(reason, host):
                 Suspicious(host, $"it stopped, because its join was refused: {reason}");
                 break;
+            case ClientEvent.Held { State: HoldState.PaidElsewhere } when world.Users.MayHavePaidElsewhere(host):
+                break;
             case ClientEvent.Held { Transfer: var held } when client.Ledger.Holds(host.Disk.Anchors[held.Id]):
             case ClientEvent.Held when !Recovery.HasForked:
                 Suspicious(host, "it holds a transfer that belongs to its history");

@@ -21,6 +21,7 @@ const RULES = {
     "one-bank": ["the store rejects writes from a replaced bank", "Otherwise, a bank that paused could keep writing after a failover."],
     heard: ["the first in line waits to hear from everyone", "Otherwise, an earlier request could still be in flight."],
     predecessor: ["the bank holds a pipelined request for its predecessor", "Otherwise, it could overtake an earlier request on the way to the bank."],
+    hold: ["a client holds a stored transfer once the account has paid elsewhere", "Otherwise, a payment that its owner has repeated from another device is made twice."],
 };
 const LAST_SEED = 1000;
 

@@ -45,7 +45,7 @@ public sealed class HeldPaymentTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_terminal_resumes_a_payment_unless_the_page_has_held_it(bool hasPageHeld)
+    public async Task A_terminal_holds_a_payment_whether_or_not_the_page_has_seen_the_other(bool hasPageHeld)
     {
         await using Household home = await Household.StartAsync();
         await home.StrandAsync(home.Phone, "dues");
@@ -57,9 +57,9 @@ public sealed class HeldPaymentTests
         await using ClientHost terminal = await ClientHost.StartAsync(options, null, default);
         string said = await terminal.ScriptAsync("t omar 1 --key after");
 
-        (await home.PaidAsync()).Contains("dues").Should().Be(!hasPageHeld);
-        said.Contains("may have been paid from another device").Should().Be(hasPageHeld, said);
-        await (hasPageHeld ? terminal.ScriptAsync("cancel dues") : Task.CompletedTask);
+        (await home.PaidAsync()).Contains("dues").Should().BeFalse();
+        said.Contains("may have been paid from another device").Should().BeTrue(said);
+        await terminal.ScriptAsync("cancel dues");
     }
 
     [Slow]

@@ -216,6 +216,12 @@ internal sealed class NetworkSession : IClientSession, IClientInternals, ISyncTa
         return ValueTask.CompletedTask;
     }
 
+    public ValueTask SendHeldAsync(TransferId id)
+    {
+        _network.Feed(_id, new ClientInput.SendHeld(id));
+        return ValueTask.CompletedTask;
+    }
+
     public Task<MemberDto[]> FollowersAsync(CancellationToken cancellationToken) => Task.FromResult<MemberDto[]>([]);
 
     public async Task<AccountDto[]> BalancesAsync(CancellationToken cancellationToken) =>

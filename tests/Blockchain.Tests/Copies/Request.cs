@@ -38,6 +38,7 @@ internal sealed record Request(Adapter Adapter, string Text)
         "t cy 11 --key big", "t cy 12 --dry-run", "withdraw 1", $"refund {ClubRun.Gift} 1", "allow ann 1",
         "guardians 1 ann", "display-name Club", "approve correction 3", "pay bills.csv", "pay bills.csv --atomic",
         "pay bills.csv --dry-run", "collect ann 1", "collect bob 1 --key new --strict",
+        $"send {ClubRun.Gift}",
         .. from what in new[] { "ann 2 --key ann-may", "dues.csv", "--owed", "--owed bob-may" }
            from option in new[] { "", " --strict", " --dry-run" }
            select $"collect {what}{option}",

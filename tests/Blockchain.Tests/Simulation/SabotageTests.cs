@@ -21,6 +21,7 @@ public sealed class SabotageTests
     [InlineData("one-bank")]
     [InlineData("heard")]
     [InlineData("predecessor")]
+    [InlineData("hold")]
     [InlineData("fence,dedup")]
     [InlineData("catchup,dedup")]
     public void Taking_a_rule_out_is_found(string without)

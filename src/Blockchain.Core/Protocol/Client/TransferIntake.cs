@@ -16,14 +16,17 @@ internal sealed class TransferIntake
     private readonly Dictionary<TransferId, SubmitFault> _erasing = [];
     private readonly OrderedDictionary<TransferId, Transfer> _held = [];
 
-    // The signers of the pending transfers that may not be doubtful yet.
+    // The signers of the pending transfers that may not be in _marked yet.
     private readonly HashSet<int> _watched = [];
+
+    // The transfers that were stored when the account paid from another device.
+    private ImmutableHashSet<TransferId> _marked;
     private bool _hasCheckedAnchors;
 
     public TransferIntake(ClientContext context)
     {
         _context = context;
-        Doubtful = context.State.DoubtfulIntents;
+        _marked = context.State.Holds;
         foreach (Transfer transfer in AtomicBatch.WithoutFragments(context.State.Intents))
         {
             Intents.Restore(transfer);
@@ -37,14 +40,13 @@ internal sealed class TransferIntake
     /// <summary>The accounts that the bank last reported as suspended.</summary>
     public IReadOnlyList<int> Suspended { get; set; } = [];
 
-    /// <inheritdoc cref="ClientProcess.Doubtful"/>
-    public ImmutableHashSet<TransferId> Doubtful { get; private set; }
-
-    /// <summary>The stored transfers that belong to another history, or are doubtful.</summary>
+    /// <inheritdoc cref="ClientProcess.Held"/>
     public IReadOnlyCollection<Transfer> Held => [.. _held.Values];
 
-    /// <summary>Whether no pending transfer is about to be held, as far as the chain shows.</summary>
-    public bool KnowsHeld => !FindToHold().Any();
+    /// <inheritdoc cref="ClientProcess.AboutToBeHeld"/>
+    public IEnumerable<Transfer> AboutToBeHeld => _hasCheckedAnchors && _marked.IsEmpty
+        ? []
+        : Intents.Transfers.Where(each => HoldOf(each.Id) != HoldState.None);
 
     private LedgerState Ledger => _context.Ledger;
 
@@ -63,34 +65,45 @@ internal sealed class TransferIntake
         }
     }
 
-    /// <summary>Holds the stored transfers that are doubtful, or whose anchor the chain lacks. Call it when a view is
-    /// installed: only then does the chain have every earlier block, and every earlier request is void.</summary>
+    /// <summary>Holds the transfers that are <see cref="AboutToBeHeld"/>. Call it when a view is installed: only then
+    /// does the chain have every earlier block, and every earlier request is void.</summary>
     public void Hold()
     {
-        foreach (Transfer transfer in FindToHold())
+        foreach (Transfer transfer in AboutToBeHeld)
         {
             Intents.Settle(transfer.Id, out _);
             _held.Add(transfer.Id, transfer);
-            _context.Tell(new ClientEvent.Held(transfer) { CanSend = CanSend(transfer.Id) });
+            _context.Tell(new ClientEvent.Held(transfer) { State = HoldOf(transfer.Id) });
         }
 
         _hasCheckedAnchors = true;
     }
 
-    /// <inheritdoc cref="ClientProcess.CanSend"/>
-    public bool CanSend(TransferId id) =>
-        _held.TryGetValue(id, out Transfer? held) && held.Signer == _context.Id && !LacksAnchor(held);
+    public HoldState HoldOf(TransferId id)
+    {
+        if (_held.TryGetValue(id, out Transfer? held))
+        {
+            return held.Signer == _context.Id && !LacksAnchor(held) ? HoldState.PaidElsewhere : HoldState.OtherHistory;
+        }
+
+        return Intents.Find(id) is not { } pending ? HoldState.None
+            : _marked.Contains(id) ? HoldState.Due
+            : LacksAnchor(pending) ? HoldState.Unchecked
+            : HoldState.None;
+    }
 
     /// <summary>Makes a held transfer pending again, with the rest of its atomic batch.</summary>
     public void Send(TransferId id)
     {
-        foreach (TransferId each in CanSend(id) ? BatchOf(_held[id], _held.Values) : [])
+        TransferId[] ids = HoldOf(id) == HoldState.PaidElsewhere ? BatchOf(_held[id], _held.Values) : [];
+        foreach (TransferId each in ids)
         {
             _held.Remove(each, out Transfer? transfer);
             Intents.Resume(transfer!);
             _watched.Add(transfer!.Signer);
-            Doubtful = Doubtful.Remove(each);
         }
+
+        Mark(_marked.Except(ids));
     }
 
     public void Submit(ClientInput.Submit submit)
@@ -187,7 +200,7 @@ internal sealed class TransferIntake
     {
         if (Find(payment.Transfer.Id) is not { } own)
         {
-            DoubtIfPaidElsewhere(payment);
+            MarkIfPaidElsewhere(payment);
             return;
         }
 
@@ -199,6 +212,7 @@ internal sealed class TransferIntake
         }
 
         _held.Remove(own.Id);
+        _marked = _marked.Remove(own.Id);
         if (Intents.Settle(own.Id, out bool isUntold) && isUntold)
         {
             _context.Tell(new ClientEvent.Accepted(payment.Transfer));
@@ -213,18 +227,24 @@ internal sealed class TransferIntake
         : [row.Id];
 
     // This client keeps each of its own transfers until it has settled, so one that it lacks was entered elsewhere.
-    private void DoubtIfPaidElsewhere(Block.Payment unknown)
+    private void MarkIfPaidElsewhere(Block.Payment unknown)
     {
-        bool hasPaid = unknown is { Outcome: Outcome.Success, Transfer.Terms: not Setting };
-        if (_context.State.DoubtsAfterPaymentsElsewhere && hasPaid && _watched.Remove(unknown.Transfer.Signer))
+        bool hasPaid = unknown is { Outcome: Outcome.Success, Transfer.Terms: not Setting }
+            && !_context.State.FinishedIntents.Contains(unknown.Transfer.Id);
+        if (hasPaid && !_context.Rules.HasFlag(ProtocolRules.NoHold) && _watched.Remove(unknown.Transfer.Signer))
         {
-            Doubtful = Doubtful.Union(Intents.Stored);
+            Mark(_marked.Union(Intents.Stored));
         }
     }
 
-    private IEnumerable<Transfer> FindToHold() => _hasCheckedAnchors && Doubtful.IsEmpty
-        ? []
-        : Intents.Transfers.Where(each => LacksAnchor(each) || Doubtful.Contains(each.Id));
+    private void Mark(ImmutableHashSet<TransferId> ids)
+    {
+        if (ids.Count != _marked.Count)
+        {
+            _marked = ids;
+            _context.Emit(new ClientOutput.StoreHolds(ids));
+        }
+    }
 
     private bool IsRecorded(Transfer transfer) => Ledger.TryFind(transfer.Id, out _, out _);
 
@@ -239,6 +259,7 @@ internal sealed class TransferIntake
         {
             Intents.Settle(each, out _);
             _held.Remove(each);
+            _marked = _marked.Remove(each);
             _erasing[each] = reason;
         }
 

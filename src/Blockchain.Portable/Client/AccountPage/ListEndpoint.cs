@@ -92,7 +92,7 @@ internal static class ListEndpoint
     {
         HashSet<string?> keys =
         [
-            .. (await op.Queries.UnsettledAsync()).Foreign.Where(each => each.IsHeld)
+            .. (await op.Queries.UnsettledAsync()).Held.Where(each => each.IsHeld)
                 .Select(each => each.Transfer.PaymentKey),
         ];
         int count = list.Rows.Count(row => keys.Contains(row.Order?.Key));

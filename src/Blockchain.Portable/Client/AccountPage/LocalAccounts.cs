@@ -83,7 +83,7 @@ internal static class LocalAccounts
         if (StoredPayments.Read(target) is [_, ..] pending)
         {
             FolderOwner.CreateFolder(folder);
-            DoubtFile.Write(folder, pending.Select(each => each.Transfer.Id));
+            HoldFile.Write(folder, pending.Select(each => each.Transfer.Id));
             byte[] log = FolderOwner.ReadToCopy(ClientFolder.IntentsPath(target));
             DurableFile.Replace(ClientFolder.IntentsPath(folder), log);
         }

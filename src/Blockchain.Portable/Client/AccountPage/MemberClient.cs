@@ -236,7 +236,7 @@ internal sealed class MemberClient(ClientOptions options, IPagePlatform platform
             }
 
             ClientOptions own = options with { Name = name, Bank = bank, Follow = true, LingerMs = LingerMs };
-            RunningClient host = await platform.StartAsync(own with { DoubtsAfterPaymentsElsewhere = true }, stopping);
+            RunningClient host = await platform.StartAsync(own, stopping);
             return new Stage(new(Running: new RunningState(name)), name, host);
         }
         catch (Exception fault) when (!stopping.IsCancellationRequested)

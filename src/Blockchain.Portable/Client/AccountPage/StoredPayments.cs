@@ -28,13 +28,13 @@ internal sealed class StoredPayments(string folder, LedgerState? ledger, IReadOn
     {
         Dictionary<TransferId, (Transfer Transfer, IntentOrigin? Origin)> stored =
             (Read(folder) ?? []).ToDictionary(each => each.Transfer.Id);
-        IReadOnlySet<TransferId> doubtful = DoubtFile.Read(folder, stored.Values.Select(each => each.Transfer));
+        IReadOnlySet<TransferId> holds = HoldFile.Read(folder, stored.Values.Select(each => each.Transfer));
         return
         [
             .. from transfer in stored.Values.Select(each => each.Transfer).UnionBy(accepted, each => each.Id)
                where ledger?.TryFind(transfer.Id, out _, out _) != true
                let origin = stored.GetValueOrDefault(transfer.Id).Origin
-               let isHeld = doubtful.Contains(transfer.Id) || origin?.Anchor == default(BlockRef)
+               let isHeld = holds.Contains(transfer.Id) || origin?.Anchor == default(BlockRef)
                select new StoredPayment(
                    Describe(transfer, origin), isHeld, IsLost: !stored.ContainsKey(transfer.Id),
                    (transfer.Terms as TransferTerms.Atomic)?.Batch.ToString()),

@@ -57,9 +57,9 @@ internal static class TransferHandlers
             return unreachable.ToProblem();
         }
 
-        ForeignTransfer[] held = await app.Queries.ForeignAsync();
+        HeldTransfer[] held = await app.Queries.HeldAsync();
         return ApiResponse.Ok(
-            new PaymentPage([.. held.Select(each => new TransferResult.Foreign(each).ToPayment())], null));
+            new PaymentPage([.. held.Select(each => new TransferResult.Held(each).ToPayment())], null));
     }
 
     public static async Task<ApiResponse> CancelAsync(string txid, ApiRequest request, ClientApplication app) =>

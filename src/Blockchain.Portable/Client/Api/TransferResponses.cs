@@ -20,7 +20,7 @@ internal static partial class TransferResponses
             TransferResult.Settled settled => Of(settled.Event.Block, settled.Event.Index),
             TransferResult.Recorded recorded => Of(recorded.Block, recorded.Index),
             TransferResult.Pending pending => Of(pending.Transfer, "PENDING") with { WaitingFor = pending.WaitingFor },
-            TransferResult.Foreign { Stored: var stored } =>
+            TransferResult.Held { Stored: var stored } =>
                 Of(stored.Transfer, stored.IsHeld ? "HELD" : "PENDING") with { Note = stored.Explanation },
             TransferResult.Cancelled cancelled => Of(cancelled.Transfer, "CANCELLED"),
             TransferResult.Preview { Outcome: Outcome.Success } preview => Of(preview.Transfer, "READY"),

@@ -70,8 +70,8 @@ internal sealed class AccountQueries(IClientSession session)
             return null;
         }
 
-        Transfer[] pending = [.. process.Pending.Where(each => !process.Doubtful.Contains(each.Id))];
-        ForeignTransfer[] held = FindHeld(process);
+        Transfer[] pending = [.. process.Pending.Where(each => process.HoldOf(each.Id) != HoldState.Due)];
+        HeldTransfer[] held = FindHeld(process);
         return new AccountOverview(
             $"{ledger.LedgerId}", Party.Of(own), $"{own.Balance}", $"{own.CreditLimit}", $"{own.Available}",
             [.. pending.Take(MaxPendingShown).Select(DescribePending)], pending.Length, ledger.IsRecoverable(own),
@@ -79,17 +79,18 @@ internal sealed class AccountQueries(IClientSession session)
             ApprovalsDue: ledger.Accounts.Sum(ward => CountDue(ward.Mandate, own.Id)), $"{own.PublicKey}",
             [.. held.Take(MaxPendingShown).Select(each => Describe(each, process))], held.Length, session.BankAddress);
 
-        AccountEntry DescribePending(Transfer transfer) =>
-            ForeignTransfer.OfPending(transfer, process, session)?.ToEntry() ?? Describe(transfer, process);
+        AccountEntry DescribePending(Transfer transfer) => process.HoldOf(transfer.Id) == HoldState.None
+            ? Describe(transfer, process)
+            : HeldTransfer.Of(transfer, process, session).ToEntry();
     });
 
     /// <returns>Null unless the transfer is held, or about to be.</returns>
     public Task<HeldEntry?> FindHeldAsync(TransferId id) => session.ReadAsync(process =>
         Array.Find(FindHeld(process), each => each.Transfer.Id == id) is { } held ? Describe(held, process) : null);
 
-    private static HeldEntry Describe(ForeignTransfer held, ClientProcess process)
+    private static HeldEntry Describe(HeldTransfer held, ClientProcess process)
     {
-        if (!held.CanSend)
+        if (held.State != HoldState.PaidElsewhere)
         {
             return new HeldEntry(held.ToEntry(), CanSend: false, IsPaid: false);
         }
@@ -111,6 +112,6 @@ internal sealed class AccountQueries(IClientSession session)
                 || (approval is Setting.ApproveCorrection && ward.IsApproved(approval)))
         : 0;
 
-    private ForeignTransfer[] FindHeld(ClientProcess process) => Array.FindAll(
-        ForeignTransfer.All(process, session), each => each.IsHeld || process.Doubtful.Contains(each.Transfer.Id));
+    private HeldTransfer[] FindHeld(ClientProcess process) =>
+        Array.FindAll(HeldTransfer.All(process, session), each => each.State != HoldState.Unchecked);
 }

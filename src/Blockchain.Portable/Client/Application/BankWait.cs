@@ -133,7 +133,7 @@ internal sealed class BankWait(
     /// <summary>Waits until the client knows which of its stored transfers are held.</summary>
     /// <returns>Null to go ahead; otherwise why not.</returns>
     public async Task<Rejection?> UntilCheckedAsync(CancellationToken cancellationToken) =>
-        (await _queries.ForeignAsync()).All(each => each.IsHeld)
+        (await _queries.HeldAsync()).All(each => each.IsHeld)
             ? null
             : await ReadyAsync(Needs.Membership, cancellationToken);
 

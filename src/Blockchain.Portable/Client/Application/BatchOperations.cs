@@ -122,6 +122,7 @@ internal sealed class BatchOperations(
             Recorded(item with { Transfer = block.Transfer, Settled = block.Transfer.Id }, index, block.Outcome),
         ClientEvent.Rejected { Id: var id, Reason: var fault } =>
             Dropped(item with { Transfer = item.Transfer with { Id = id } }, fault),
+        ClientEvent.Held held => item with { Status = BatchStatus.Held, Refusal = Wording.Numbers.Of(held) },
         _ => throw new ArgumentOutOfRangeException(nameof(end)),
     };
 

@@ -117,13 +117,13 @@ internal sealed class ClientQueries(IClientSession session)
         transfer.Terms is TransferTerms.Collection
             && process.Ledger.Collections.FindFailure(process.Id, transfer.PaymentKey) is not null));
 
-    public Task<ForeignTransfer[]> ForeignAsync() =>
-        session.ReadAsync(process => ForeignTransfer.All(process, session));
+    public Task<HeldTransfer[]> HeldAsync() =>
+        session.ReadAsync(process => HeldTransfer.All(process, session));
 
     /// <summary>The pending transfers that belong to the chain, and the stored ones that do not.</summary>
-    public Task<(Transfer[] Pending, ForeignTransfer[] Foreign)> UnsettledAsync() => session.ReadAsync(process => (
-        process.Pending.Where(each => ForeignTransfer.OfPending(each, process, session) is null).ToArray(),
-        ForeignTransfer.All(process, session)));
+    public Task<(Transfer[] Pending, HeldTransfer[] Held)> UnsettledAsync() => session.ReadAsync(process => (
+        process.Pending.Where(each => process.HoldOf(each.Id) == HoldState.None).ToArray(),
+        HeldTransfer.All(process, session)));
 
     public Task<BookingTimes> BookingTimesAsync() => session.ReadAsync(process => process.Ledger.Bookings.Times());
 

@@ -14,7 +14,7 @@ internal sealed class IdempotencyResolver
     private readonly Dictionary<string, Entry> _paid = [];
     private readonly Dictionary<string, Transfer> _aborted = [];
     private readonly IClientSession _session;
-    private ILookup<string, ForeignTransfer>? _foreign;
+    private ILookup<string, HeldTransfer>? _held;
     private ILookup<string, Transfer>? _pending;
     private int _indexed;
 
@@ -49,10 +49,10 @@ internal sealed class IdempotencyResolver
             }
         }
 
-        _foreign = ForeignTransfer.All(process, _session).Where(each => each.Transfer.PaymentKey.Length > 0)
+        _held = HeldTransfer.All(process, _session).Where(each => each.Transfer.PaymentKey.Length > 0)
             .ToLookup(each => each.Transfer.PaymentKey);
         _pending = process.Pending.Where(transfer => transfer.PaymentKey.Length > 0)
-            .Where(transfer => ForeignTransfer.OfPending(transfer, process, _session) is null)
+            .Where(transfer => process.HoldOf(transfer.Id) == HoldState.None)
             .ToLookup(transfer => KeyForms.Similar(transfer.PaymentKey));
     }
 
@@ -64,10 +64,10 @@ internal sealed class IdempotencyResolver
 
     /// <summary>The same, or else a held transfer with this key, or the latest that aborted.</summary>
     public Transfer? FindLatest(string key) =>
-        FindFirst(key) ?? FindForeign(key)?.Transfer ?? _aborted.GetValueOrDefault(key);
+        FindFirst(key) ?? FindHeld(key)?.Transfer ?? _aborted.GetValueOrDefault(key);
 
-    /// <summary>A transfer of another history with this key. It cannot be compared with an order.</summary>
-    public ForeignTransfer? FindForeign(string key) => _foreign?[key].FirstOrDefault();
+    /// <summary>A held transfer with this key. One of another history cannot be compared with an order.</summary>
+    public HeldTransfer? FindHeld(string key) => _held?[key].FirstOrDefault();
 
     /// <summary>Paid transfers, then pending ones, whose key is or resembles this one.</summary>
     public IEnumerable<Transfer> Matching(string key)

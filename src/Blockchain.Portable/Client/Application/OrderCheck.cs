@@ -48,9 +48,9 @@ internal sealed record OrderCheck(Transfer Transfer)
         LedgerState ledger = process.Ledger;
         int? to = TransferOrder.Resolve(order.To, ledger);
         OrderCheck check = new(order.ToTransfer(process.Id, to ?? 0));
-        if (keys.FindForeign(order.Key) is { } foreign && keys.FindFirst(order.Key) is null)
+        if (keys.FindHeld(order.Key) is { } held && keys.FindFirst(order.Key) is null)
         {
-            return check with { Rejection = foreign.Rejection };
+            return check with { Rejection = held.Rejection };
         }
 
         if (to is null)

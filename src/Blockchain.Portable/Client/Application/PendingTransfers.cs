@@ -20,7 +20,7 @@ internal static class PendingTransfers
         }
 
         using Broadcast<ClientEvent>.Listener ends = session.Events.Follow(
-            each => EndOf(each) is { } id && all.Contains(id));
+            each => SubmitResult.EndOfWait(each) is { } id && all.Contains(id));
         HashSet<TransferId> open = await session.ReadAsync(
             process => process.Pending.Select(each => each.Id).Where(all.Contains).ToHashSet());
         Task<bool> ended = ReadAsync();
@@ -33,14 +33,11 @@ internal static class PendingTransfers
             {
                 while (ends.Reader.TryRead(out ClientEvent? end))
                 {
-                    open.Remove(EndOf(end)!.Value);
+                    open.Remove(SubmitResult.EndOfWait(end)!.Value);
                 }
             }
 
             return open.Count == 0;
         }
     }
-
-    private static TransferId? EndOf(ClientEvent happened) =>
-        happened is ClientEvent.Held held ? held.Transfer.Id : SubmitResult.EndOf(happened);
 }

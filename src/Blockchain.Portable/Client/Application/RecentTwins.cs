@@ -21,7 +21,8 @@ internal static class RecentTwins
         HashSet<string> listed = [.. plan.Items.Select(item => item.Order.Key)];
         Dictionary<(int, int, Money), int> recent = (ledger.Find(process.Id)?.KeyedTransfers ?? [])
             .Where(each => nowMs - each.UnixMs < DayMs && ledger.FindPaid(process.Id, each.PaymentKey)?.Id == each.Id)
-            .Concat(process.Pending).Concat(process.Held.Where(each => process.CanSend(each.Id)))
+            .Concat(process.Pending)
+            .Concat(process.Held.Where(each => process.HoldOf(each.Id) == HoldState.PaidElsewhere))
             .Where(each => !listed.Contains(each.PaymentKey))
             .CountBy(MoneyOf).ToDictionary();
         return

@@ -70,7 +70,7 @@ internal sealed class TransferOperations(
     public async Task<TransferResult> StateOfAsync(Transfer transfer) => await FindAsync(transfer.Id) switch
     {
         null => await RefuseIfSuspendedAsync(transfer) ?? new TransferResult.Cancelled(transfer),
-        TransferResult.Foreign foreign => new TransferResult.Rejected(foreign.Stored.Rejection),
+        TransferResult.Held held => new TransferResult.Rejected(held.Stored.Rejection),
         var found => found,
     };
 
@@ -101,14 +101,14 @@ internal sealed class TransferOperations(
     public async Task<TransferResult> CancelAsync(TransferId id)
     {
         TransferResult? found = await FindAsync(id);
-        ForeignTransfer? foreign = (found as TransferResult.Foreign)?.Stored;
-        if ((foreign?.Transfer ?? (found as TransferResult.Pending)?.Transfer) is { } transfer
+        HeldTransfer? held = (found as TransferResult.Held)?.Stored;
+        if ((held?.Transfer ?? (found as TransferResult.Pending)?.Transfer) is { } transfer
             && await session.CancelAsync(id))
         {
             string[] batch = transfer.Terms is TransferTerms.Atomic ? ["its whole batch is cancelled."] : [];
             return new TransferResult.Cancelled(transfer)
             {
-                Names = foreign?.Names,
+                Names = held?.Names,
                 Warnings = [.. batch, .. await WarnIfPaidAsync(transfer.PaymentKey)],
             };
         }
@@ -120,14 +120,42 @@ internal sealed class TransferOperations(
 
         return new TransferResult.Rejected(await FindAsync(id) switch
         {
-            null => new(RejectionCode.NotFound, $"this client has no record of transfer {id}."),
-            TransferResult.Foreign waiting => (waiting.Stored with { IsHeld = false }).Rejection,
+            null => NoRecordOf(id),
+            TransferResult.Held waiting => (waiting.Stored with { State = HoldState.Unchecked }).Rejection,
             TransferResult.Rejected dropped => dropped.Reason with { Code = RejectionCode.NotFound },
             TransferResult.Recorded recorded => new(
                 RejectionCode.TooLate, $"it is too late to cancel {id}: it settled in block {recorded.Index}."),
             _ => new(RejectionCode.TooLate, $"it is too late to cancel {id}: the bank may already have received it."),
         });
     }
+
+    /// <summary>Sends a transfer that is held because it may have been paid elsewhere, and waits for its outcome.
+    /// Repeating this reports the same transfer.</summary>
+    public async Task<TransferResult> SendHeldAsync(TransferId id, BankWait wait, CancellationToken cancellation)
+    {
+        attempt.Begin();
+        if (await FindAsync(id) is TransferResult.Held { Stored.State: HoldState.PaidElsewhere })
+        {
+            await session.Internals.SendHeldAsync(id);
+        }
+
+        if (await FindAsync(id) is TransferResult.Pending)
+        {
+            await PendingTransfers.AwaitAsync(session, [id], wait, cancellation);
+        }
+
+        TransferResult result = await FindAsync(id) switch
+        {
+            null => new TransferResult.Rejected(NoRecordOf(id)),
+            TransferResult.Held held => new TransferResult.Rejected(held.Stored.Rejection),
+            var found => found,
+        };
+        attempt.End(result.Effect);
+        return result;
+    }
+
+    private static Rejection NoRecordOf(TransferId id) =>
+        new(RejectionCode.NotFound, $"this client has no record of transfer {id}.");
 
     private static string[] Warnings(OrderCheck check) =>
         [.. new[] { check.Warning, check.PayeeWarning }.OfType<string>()];
@@ -162,9 +190,9 @@ internal sealed class TransferOperations(
             return new TransferResult.Rejected(Rejection.Of(SubmitFault.DuplicateId));
         }
 
-        if (Array.Find(ForeignTransfer.All(process, session), each => each.Transfer.Id == id) is { } foreign)
+        if (Array.Find(HeldTransfer.All(process, session), each => each.Transfer.Id == id) is { } held)
         {
-            return new TransferResult.Foreign(foreign);
+            return new TransferResult.Held(held);
         }
 
         return process.Pending.FirstOrDefault(each => each.Id == id) is { } pending
@@ -258,7 +286,7 @@ internal sealed class TransferOperations(
             copy.OnOutcome();
         }
 
-        // The task is cancelled when the transfer is, and when the client stops; only then does the lookup throw.
+        // The task is cancelled if the transfer is, or is held, or the client stops; only then does the lookup throw.
         if (!hasEnded || submitted.Settled.IsCanceled)
         {
             return await StateOfAsync(check.Transfer with { Id = submitted.Id }) with { Warnings = Warnings(check) };

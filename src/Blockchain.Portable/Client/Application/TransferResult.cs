@@ -43,8 +43,8 @@ internal abstract record TransferResult
     /// <param name="WaitingFor">The clients that it waits for, "a turn" or "the bank".</param>
     public sealed record Pending(Transfer Transfer, IReadOnlyList<string> WaitingFor) : TransferResult;
 
-    /// <summary>It was entered on another history, and is held or not checked yet.</summary>
-    public sealed record Foreign(ForeignTransfer Stored) : TransferResult;
+    /// <summary>It is held, or may be with the next view.</summary>
+    public sealed record Held(HeldTransfer Stored) : TransferResult;
 
     /// <summary>A dry run: the outcome that it would have now. The transfer has no id.</summary>
     public sealed record Preview(Transfer Transfer, Outcome Outcome) : TransferResult

@@ -40,9 +40,11 @@ public sealed class IntentLog : IDisposable
     private DurableFile _file;
     private bool _disposed;
 
-    private IntentLog(string path, IEnumerable<Transfer> open, Func<Transfer, IntentOrigin?> originOf)
+    private IntentLog(
+        string path, IEnumerable<Transfer> open, Func<Transfer, IntentOrigin?> originOf, HashSet<TransferId> finished)
     {
         _path = path;
+        Finished = finished;
         foreach (Transfer transfer in open)
         {
             Add(transfer, originOf(transfer));
@@ -50,6 +52,10 @@ public sealed class IntentLog : IDisposable
 
         _file = Compact();
     }
+
+    /// <summary>The transfers that were noted as settled when the log was opened, and that the stored chain lacked.
+    /// </summary>
+    internal IReadOnlySet<TransferId> Finished { get; }
 
     /// <summary>The origin of each open transfer that has one.</summary>
     internal IReadOnlyDictionary<TransferId, IntentOrigin> Origins => _origins;
@@ -79,7 +85,8 @@ public sealed class IntentLog : IDisposable
             }
         }
 
-        return new IntentLog(path, open, transfer => contents.Origins[transfer.Id]);
+        contents.Finished.RemoveWhere(id => ledger?.TryFind(id, out _, out _) != false);
+        return new IntentLog(path, open, transfer => contents.Origins[transfer.Id], contents.Finished);
     }
 
     /// <summary>Reads the open transfers without changing the file. It fails as <c>Open</c> does.</summary>
@@ -116,9 +123,7 @@ public sealed class IntentLog : IDisposable
         if (_open.Remove(id))
         {
             _origins.Remove(id);
-            _content.U8(Settled);
-            _content.U128(id.Value);
-            WriteRecord(_pending);
+            WriteSettled(_pending, id);
         }
     }
 
@@ -255,7 +260,7 @@ public sealed class IntentLog : IDisposable
                     contents.Name(new TransferId(reader.U128()), reader.U32(), reader.Text(MaxNameCharacters));
                     break;
                 case Settled:
-                    contents.Open.Remove(new TransferId(reader.U128()));
+                    contents.Finish(new TransferId(reader.U128()));
                     break;
                 case var kind:
                     throw StoreFaults.Newer(path, $"record kind {kind}");
@@ -340,6 +345,13 @@ public sealed class IntentLog : IDisposable
         }
     }
 
+    private void WriteSettled(CanonicalWriter target, TransferId id)
+    {
+        _content.U8(Settled);
+        _content.U128(id.Value);
+        WriteRecord(target);
+    }
+
     private void WriteRecord(CanonicalWriter target)
     {
         _record.U16((ushort)_content.Length);
@@ -366,6 +378,11 @@ public sealed class IntentLog : IDisposable
         _content.U32(Version);
         WriteRecord(writer);
         List<TransferId> open = [.. _order.Where(_open.ContainsKey)];
+        foreach (TransferId id in open.Count > 0 ? Finished : Enumerable.Empty<TransferId>())
+        {
+            WriteSettled(writer, id);
+        }
+
         foreach (TransferId id in open)
         {
             WriteAccepted(writer, _open[id]);
@@ -386,6 +403,8 @@ public sealed class IntentLog : IDisposable
 
         public List<TransferId> Order { get; } = [];
 
+        public HashSet<TransferId> Finished { get; } = [];
+
         public Dictionary<TransferId, IntentOrigin?> Origins { get; } = [];
 
         public IntentOrigin? Origin { get; set; }
@@ -402,6 +421,12 @@ public sealed class IntentLog : IDisposable
 
             Order.Add(transfer.Id);
             Origins[transfer.Id] = Origin;
+        }
+
+        public void Finish(TransferId id)
+        {
+            Open.Remove(id);
+            Finished.Add(id);
         }
 
         public void Name(TransferId id, int account, string name)

@@ -24,8 +24,8 @@ internal static class CancelCommand
         }
 
         Wording wording = await op.Session.NamesAsync();
-        (Transfer[] own, ForeignTransfer[] foreign) = await op.Queries.UnsettledAsync();
-        List<Transfer> pending = [.. own, .. foreign.Select(each => each.Transfer)];
+        (Transfer[] own, HeldTransfer[] held) = await op.Queries.UnsettledAsync();
+        List<Transfer> pending = [.. own, .. held.Select(each => each.Transfer)];
         TransferId? id = command.Which is { } which
             ? await op.Transfers.FindIdAsync(which) ?? (TransferId.TryParse(which, out TransferId txid) ? txid : null)
             : pending.Count == 1 ? pending[0].Id : null;
@@ -45,7 +45,7 @@ internal static class CancelCommand
             ExitCode.Failed, "not-found",
             [
                 cause, .. own.Take(MaxListed).Select(one => $"{one.Id}  {wording.Of(one)}{Replies.Details(one)}"),
-                .. HeldText.Lines(foreign),
+                .. HeldText.Lines(held),
             ]);
     }
 

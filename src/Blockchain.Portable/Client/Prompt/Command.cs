@@ -46,6 +46,7 @@ public abstract record Command
     {
         Transfer transfer => Requirement.Transfer.OrDryRun(transfer.DryRun),
         Place place => place.Order.Requirement.OrDryRun(place.DryRun),
+        SendHeld => Requirement.Transfer,
         Pay pay => Requirement.List.OrDryRun(pay.DryRun),
         CollectOwed retry => Requirement.Retry.OrDryRun(retry.DryRun),
         Balance or Balances => Requirement.Balance,
@@ -115,6 +116,9 @@ public abstract record Command
 
     /// <summary>Place any order other than a plain transfer, and wait for its outcome.</summary>
     internal sealed record Place(Order Order, bool DryRun) : Command;
+
+    /// <summary>Send a held transfer, and wait for its outcome.</summary>
+    internal sealed record SendHeld(TransferId Id) : Command;
 
     /// <summary>Show an account's mandate; null for the client's own.</summary>
     internal sealed record ShowMandate(string? Account) : Command;

@@ -175,6 +175,7 @@ public sealed class CommandRunner
         { Requirement.Needs: Needs.Chain } when await CheckAccountAsync(command) is { } none => Replies.Of(none),
         Command.Transfer transfer => await Transfers(op).RunAsync(transfer, cancellationToken),
         Command.Place place => await Transfers(op).RunAsync(place, place.Order, place.DryRun, cancellationToken),
+        Command.SendHeld send => await Transfers(op).RunAsync(send, cancellationToken),
         Command.ShowMandate mandate => await MandateCommands.RunAsync(mandate, op),
         Command.Pay list => await new ListCommand(op, _notice, _listed).PayAsync(list, cancellationToken),
         Command.Owed owed => await new OwedCommand(op, _notice, _listed).RunAsync(owed),

@@ -54,7 +54,7 @@ public readonly record struct ReadResult(Command? Command, ParseFault? Fault)
 
     /// <summary>Whether it is an order or its dry run. A malformed command may have been meant as one.</summary>
     internal bool MayBeOrder =>
-        Command is null or Command.Transfer or Command.Place or Command.Pay or Command.CollectOwed;
+        Command is null or Command.Transfer or Command.Place or Command.Pay or Command.CollectOwed or Command.SendHeld;
 
     /// <summary>A command.</summary>
     public static implicit operator ReadResult(Command command) => new(command, null);

@@ -8,9 +8,9 @@ internal static class HeldText
 {
     private const int MaxListed = 20;
 
-    public static IEnumerable<string> Lines(IReadOnlyCollection<ForeignTransfer> transfers)
+    public static IEnumerable<string> Lines(IReadOnlyCollection<HeldTransfer> transfers)
     {
-        foreach (ForeignTransfer each in transfers.Take(MaxListed))
+        foreach (HeldTransfer each in transfers.Take(MaxListed))
         {
             string state = each.IsHeld ? "HELD" : "PENDING, not checked yet";
             yield return $"{each.Transfer.Id}  {each.Names.Of(each.Transfer)}: {state}{Replies.Details(each.Transfer)}";
@@ -21,9 +21,13 @@ internal static class HeldText
             yield return $"and {transfers.Count - MaxListed} more";
         }
 
-        foreach (bool canSend in transfers.Where(each => each.IsHeld).Select(each => each.CanSend).Distinct())
+        foreach (HoldState state in transfers.Where(each => each.IsHeld).Select(each => each.State).Distinct())
         {
-            yield return $"A transfer marked HELD {Wording.HeldAdvice(canSend)} The command is 'cancel TXID'.";
+            yield return $"A transfer marked HELD {Wording.HeldAdvice(state)} {Commands(state)}";
         }
     }
+
+    public static string Commands(HoldState state) => state == HoldState.PaidElsewhere
+        ? "The commands are 'send TXID' and 'cancel TXID'."
+        : "The command is 'cancel TXID'.";
 }

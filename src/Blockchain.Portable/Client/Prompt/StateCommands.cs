@@ -63,7 +63,7 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
     {
         QueueStatus queue = await queries.QueueAsync();
         IReadOnlyList<QueueEntry> entries = queue.Entries;
-        (Transfer[] pending, ForeignTransfer[] foreign) = await queries.UnsettledAsync();
+        (Transfer[] pending, HeldTransfer[] foreign) = await queries.UnsettledAsync();
         Transfer[] waiting = [.. pending.Except(entries.SelectMany(entry => entry.Transfers))];
         Wording wording = await session.NamesAsync();
         string[] table =

@@ -16,7 +16,7 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
         "pay a client, as in: t bob 5 lunch", OrderSyntax.MemoOptions, Read,
         "TO is a name or account number; 'AMOUNT to CLIENT' also works. --key pays at most once per idempotency key, "
             + "--wait waits for the result, and --dry-run only checks. --memo TEXT takes any text as the memo. "
-            + OrderSyntax.StrictHelp);
+            + $"{OrderSyntax.StrictHelp} 'send TXID' sends a held transfer.");
 
     public static readonly CommandSpec WithdrawSpec = OrderSyntax.Spec(
         "withdraw", "AMOUNT [MEMO]", "take AMOUNT out of the ledger", null,
@@ -37,6 +37,11 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
         if (arguments.Fault is { } fault)
         {
             return fault;
+        }
+
+        if (words.Words is [var txid] && TransferId.TryParse(txid, out TransferId held))
+        {
+            return new Command.SendHeld(held);
         }
 
         int? secondAccount = WordOrder.SecondAccount(arguments.Values);
@@ -97,13 +102,14 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
         BankWait wait = op.Wait(notice);
         TransferResult result = await op.RunAsync(order, dryRun, wait, cancellation);
         Warn(result);
-        return result is TransferResult.Pending pending && !dryRun
-            ? Reply.Error(
-                ExitCode.Unreachable, "unreachable",
-                $"{wait.Describe()}. The transfer {pending.Transfer.Id} is stored and still pending. It completes "
-                    + "when this client reaches the bank again; "
-                    + $"{result.Note ?? RepeatAdvice(pending.Transfer)}.")
-            : Render(result, wording);
+        return dryRun ? Render(result, wording) : RenderOutcome(result, wait, wording);
+    }
+
+    public async Task<Reply> RunAsync(Command.SendHeld command, CancellationToken cancellation)
+    {
+        Wording wording = await op.Session.NamesAsync();
+        BankWait wait = op.Wait(notice);
+        return RenderOutcome(await op.Transfers.SendHeldAsync(command.Id, wait, cancellation), wait, wording);
     }
 
     /// <summary>Submits a transfer without waiting for its outcome.</summary>
@@ -149,6 +155,15 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
         TransferResult.Rejected rejected => Replies.Of(rejected.Reason),
         _ => throw new ArgumentOutOfRangeException(nameof(result)),
     };
+
+    private static Reply RenderOutcome(TransferResult result, BankWait wait, Wording wording) =>
+        result is TransferResult.Pending pending
+            ? Reply.Error(
+                ExitCode.Unreachable, "unreachable",
+                $"{wait.Describe()}. The transfer {pending.Transfer.Id} is stored and still pending. It completes "
+                    + "when this client reaches the bank again; "
+                    + $"{result.Note ?? RepeatAdvice(pending.Transfer)}.")
+            : Render(result, wording);
 
     // Adding a key to the repeat of a transfer that had none would pay twice.
     private static string RepeatAdvice(Transfer pending) =>

@@ -68,9 +68,6 @@ public sealed record ClientOptions : ICheckedOptions
     /// <summary>How long an idle follower stays in the lock group; null for the default.</summary>
     internal int? LingerMs { get; init; }
 
-    /// <summary>Whether stored transfers are held for review once the account has paid from another device.</summary>
-    internal bool DoubtsAfterPaymentsElsewhere { get; init; }
-
     /// <summary>Whether the protocol trace is on from the start.</summary>
     internal bool Trace { get; init; }
 

@@ -57,6 +57,9 @@ internal sealed partial class ClientService
             case ClientOutput.EraseIntents erase:
                 Erase(erase.Ids);
                 break;
+            case ClientOutput.StoreHolds holds:
+                Files.HoldFile.Write(folder.Path, holds.Ids);
+                break;
             case ClientOutput.Sign sign:
                 _unsigned = sign;
                 break;

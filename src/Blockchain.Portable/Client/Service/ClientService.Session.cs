@@ -238,7 +238,7 @@ internal sealed partial class ClientService
             && (await end.Reader.WaitToReadAsync() ? true : throw new OperationCanceledException("the client stopped"));
     }
 
-    /// <inheritdoc cref="ClientInput.SendHeld"/>
+    /// <inheritdoc/>
     public ValueTask SendHeldAsync(TransferId id) =>
         inbox.PostAsync(new ClientInput.SendHeld(id), CancellationToken.None);
 

@@ -137,8 +137,8 @@ internal sealed partial class ClientService(
             Checkpoint = folder.Mark?.Checkpoint,
             Intents = [.. folder.OpenIntents.Where(each => !_copied.Contains(each.Id))],
             IntentAnchors = folder.IntentOrigins.ToDictionary(each => each.Key, each => each.Value.Anchor),
-            DoubtfulIntents = DoubtFile.Read(folder.Path, folder.OpenIntents),
-            DoubtsAfterPaymentsElsewhere = options.Value.DoubtsAfterPaymentsElsewhere,
+            Holds = HoldFile.Read(folder.Path, folder.OpenIntents),
+            FinishedIntents = folder.Intents.Finished,
             MaxBatch = options.Value.MaxBatch,
             AlwaysReplies = options.Value.AlwaysReplies,
             Follows = options.Value.Follow,
@@ -244,13 +244,7 @@ internal sealed partial class ClientService(
         long before = _process.Clock;
         bool isTraced = Trace.IsOn;
         _process.Chain.Inserts = isTraced ? [] : null;
-        IReadOnlySet<TransferId> doubtful = _process.Doubtful;
         IReadOnlyList<ClientOutput> outputs = _process.Step(input);
-        if (!ReferenceEquals(doubtful, _process.Doubtful))
-        {
-            DoubtFile.Write(folder.Path, _process.Doubtful);
-        }
-
         _isMember = _process.Phase == ClientPhase.Member;
         _freshness.Observe(input);
         if (folder.Fork.IsSet && _forkReport is null && _process is { IsReady: true, IsCoveredByBank: true })

@@ -42,6 +42,8 @@ internal sealed class ExternalSession(IClientSession session) : IClientInternals
 
     public bool IsCopied(TransferId id) => false;
 
+    public ValueTask SendHeldAsync(TransferId id) => ValueTask.CompletedTask;
+
     public async Task<SubmitResult?> TrySubmitAsync(Func<ClientProcess, PaymentOrder?> decide) =>
         await session.ReadAsync(decide) is { } order ? await session.SubmitAsync(order) : null;
 

@@ -59,6 +59,9 @@ internal interface IClientInternals
     /// <summary>Whether an accepted transfer is one of the <see cref="CopiedIds"/>.</summary>
     bool IsCopied(TransferId id);
 
+    /// <inheritdoc cref="ClientInput.SendHeld"/>
+    ValueTask SendHeldAsync(TransferId id);
+
     /// <summary>Decides on an order and submits it, in one visit to the event loop where possible.</summary>
     /// <returns>Null if <paramref name="decide"/> returns no order.</returns>
     Task<SubmitResult?> TrySubmitAsync(Func<ClientProcess, PaymentOrder?> decide);

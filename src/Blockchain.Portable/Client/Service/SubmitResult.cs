@@ -29,8 +29,8 @@ public sealed record PaymentOrder(int To, Money Amount, string Memo, string Paym
 
 /// <summary>What became of a submitted transfer.</summary>
 /// <param name="Fault">Why it was refused; null when it was accepted and is on disk.</param>
-/// <param name="Settled">Completes when the transfer is settled. Cancelled when it was refused, or when the client
-/// stops first; it is finished or reported the next time the client runs.</param>
+/// <param name="Settled">Completes when the transfer is settled. Cancelled when it was refused or is held, or when
+/// the client stops first; then it is finished or reported the next time the client runs.</param>
 public sealed record SubmitResult(TransferId Id, SubmitFault? Fault, Task<ClientEvent.Settled> Settled)
 {
     /// <summary>Submits a transfer and follows what is told of it.</summary>
@@ -71,7 +71,7 @@ public sealed record SubmitResult(TransferId Id, SubmitFault? Fault, Task<Client
     }
 
     /// <summary>Submits several transfers and follows them to their end.</summary>
-    /// <returns>For each, in order, that it has settled or that it is refused.</returns>
+    /// <returns>For each, in order, that it has settled, is refused or is held.</returns>
     /// <exception cref="OperationCanceledException">The client has stopped.</exception>
     public static async Task<ClientEvent[]> FollowAllAsync(
         Broadcast<ClientEvent> events, IReadOnlyList<TransferId> ids, Func<ValueTask> submit)
@@ -79,13 +79,16 @@ public sealed record SubmitResult(TransferId Id, SubmitFault? Fault, Task<Client
         Dictionary<TransferId, int> places = ids.Select((id, place) => (id, place))
             .ToDictionary(each => each.id, each => each.place);
         using Broadcast<ClientEvent>.Listener told = events.Follow(
-            happened => EndOf(happened) is { } id && places.ContainsKey(id));
+            happened => EndOfWait(happened) is { } id && places.ContainsKey(id));
         await submit().ConfigureAwait(false);
         ClientEvent[] ends = new ClientEvent[ids.Count];
-        for (int i = 0; i < ends.Length; i++)
+        for (int open = ends.Length; open > 0;)
         {
+            // A held transfer ends a second time if it is sent or canceled.
             ClientEvent end = await NextAsync(told).ConfigureAwait(false);
-            ends[places[EndOf(end)!.Value]] = end;
+            int place = places[EndOfWait(end)!.Value];
+            open -= ends[place] is null ? 1 : 0;
+            ends[place] = end;
         }
 
         return ends;
@@ -98,12 +101,14 @@ public sealed record SubmitResult(TransferId Id, SubmitFault? Fault, Task<Client
         _ => null,
     };
 
+    /// <summary>Also a held transfer, for which nobody should wait.</summary>
+    internal static TransferId? EndOfWait(ClientEvent happened) =>
+        happened is ClientEvent.Held held ? held.Transfer.Id : EndOf(happened);
+
     private static bool IsAbout(ClientEvent happened, TransferId id) => happened switch
     {
         ClientEvent.Accepted accepted => accepted.Transfer.Id == id,
-        ClientEvent.Rejected rejected => rejected.Id == id,
-        ClientEvent.Settled settled => settled.Block.Transfer.Id == id,
-        _ => false,
+        _ => EndOfWait(happened) == id,
     };
 
     private static async Task<ClientEvent.Settled> SettledAsync(Broadcast<ClientEvent>.Listener told)

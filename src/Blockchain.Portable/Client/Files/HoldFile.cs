@@ -6,8 +6,8 @@ using Blockchain.Host.Files;
 
 namespace Blockchain.Client.Files;
 
-/// <summary>The IDs of the stored transfers that are <see cref="ClientProcess.Doubtful"/>, one per line.</summary>
-internal static class DoubtFile
+/// <summary>The IDs of <see cref="ClientOutput.StoreHolds"/>, one per line.</summary>
+internal static class HoldFile
 {
     /// <param name="open">The transfers in the folder's intent log.</param>
     public static ImmutableHashSet<TransferId> Read(string folder, IEnumerable<Transfer> open)
@@ -22,7 +22,7 @@ internal static class DoubtFile
         DurableFile.Replace(PathIn(folder), Encoding.ASCII.GetBytes(string.Concat(ids.Select(id => $"{id}\n"))));
 
     /// <summary>For a chain that is replaced as a whole, so that the client sees none of its payments arrive.</summary>
-    public static void DoubtAll(string folder) =>
+    public static void HoldAll(string folder) =>
         Write(folder, IntentLog.Peek(ClientFolder.IntentsPath(folder)).Select(each => each.Transfer.Id));
 
     private static HashSet<TransferId>? TryRead(string path)
