@@ -14,6 +14,10 @@ namespace Blockchain.Cli.Verbs;
 /// <summary>The commands of <c>client -c</c> or a pipe, and the choice of the client that runs them.</summary>
 internal sealed class ClientScript : IDisposable
 {
+    private const string NeedsName = "a script without --name gets a new account, so it cannot place an order. Add "
+        + "--name with the account that you mean.";
+
+    private static readonly TimeSpan FirstLineTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan FolderTimeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
     private readonly ClientManner _manner;
@@ -42,8 +46,7 @@ internal sealed class ClientScript : IDisposable
     }
 
     /// <summary>Whether the text of <c>-c</c> may write to the ledger.</summary>
-    public static bool HasOrder(string? commands) =>
-        $"{commands}".Split('\r', '\n').SelectMany(CommandParser.Parse).Any(read => read.MayBeOrder);
+    public static bool HasOrder(string? commands) => Read(commands).Any(read => read.MayBeOrder);
 
     /// <summary>Uses the running client of this name if there is one, and otherwise starts one. If the running client
     /// stops between two commands, the script continues with the next.</summary>
@@ -51,6 +54,11 @@ internal sealed class ClientScript : IDisposable
     public async Task<int> RunAsync(
         ClientOptions options, Func<ClientOptions, Task<int>> start, CancellationToken cancellation)
     {
+        if (options.Name is null && !_manner.IsAttended)
+        {
+            await ForbidOrdersAsync(cancellation);
+        }
+
         if (options.Name is null || _manner.WithParent)
         {
             return await start(options);
@@ -108,6 +116,20 @@ internal sealed class ClientScript : IDisposable
         _input.Dispose();
         _console?.Dispose();
     }
+
+    // Accounts are permanent, so none is opened for a script that is already known to have an order.
+    private async Task ForbidOrdersAsync(CancellationToken cancellation)
+    {
+        _script.OrderFault = NeedsName;
+        string? known = _manner.Commands ?? await _script.PeekLineAsync(FirstLineTimeout, cancellation);
+        if (Read(known).Any(read => read is { MayBeOrder: true, Command: not null }))
+        {
+            throw new CliException(ExitCode.Usage, NeedsName);
+        }
+    }
+
+    private static IEnumerable<ReadResult> Read(string? commands) =>
+        $"{commands}".Split('\r', '\n').SelectMany(CommandParser.Parse);
 
     private static void CheckOptions(ClientOptions options)
     {

@@ -18,6 +18,10 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
     private readonly BankWait _wait = new(session, time, script.Notice);
     private readonly EarlierPayments _earlier = new(session);
 
+    // A script may be the retry of these, so printing their results reports them only if it then succeeds.
+    private readonly List<TransferId> _printedEarlier = [];
+    private ScriptCall? _call;
+
     /// <summary>Canceled by a signal such as Ctrl-C, but not by the end of the client.</summary>
     public CancellationToken Signal { get; init; }
 
@@ -27,7 +31,13 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
         session.TellFromNowOn();
         try
         {
-            return await script.RunAsync(this, cancellation);
+            int exit = await script.RunAsync(this, cancellation);
+            if (exit == ExitCode.Done)
+            {
+                _printedEarlier.ForEach(session.Reported);
+            }
+
+            return exit;
         }
         catch (OperationCanceledException)
         {
@@ -41,6 +51,10 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
 
             // Any other cause is a failure of the host, which reports it.
             return cancellation.IsCancellationRequested ? ExitCode.Interrupted : ExitCode.Failed;
+        }
+        finally
+        {
+            _call?.Dispose();
         }
     }
 
@@ -60,7 +74,8 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
                 : _wait.CatchUpWithoutJoiningAsync(cancellation));
         }
 
-        CommandRunner runner = new(_app, script.Notice) { Attempt = attempt };
+        _call = new ScriptCall();
+        CommandRunner runner = new(_app, script.Notice) { Attempt = attempt, Call = _call };
         if (await runner.WaitForMembershipAsync(command, cancellation) is { } problem)
         {
             return problem;
@@ -70,7 +85,11 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
         return await runner.RunAsync(command, cancellation);
     }
 
-    public void Printed(Reply reply) => reply.Outcomes.ToList().ForEach(session.Told);
+    public void Printed(Reply reply)
+    {
+        reply.Outcomes.ToList().ForEach(session.Reported);
+        _call?.Dispose();
+    }
 
     public async Task<string?> AwaitInputAsync(Task<string?> line, CancellationToken cancellation)
     {
@@ -121,9 +140,10 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
 
         foreach (var (block, index, hash) in await _earlier.TakeAsync())
         {
-            Reply reply = Replies.Earlier(block, index, hash, await session.NamesAsync());
-            await script.PrintAsync(reply);
-            Printed(reply);
+            session.Internals.Payments?.Keep(block.Transfer.Id);
+            await script.PrintAsync(Replies.Earlier(block, index, hash, await session.NamesAsync()));
+            session.Told(block.Transfer.Id);
+            _printedEarlier.Add(block.Transfer.Id);
         }
 
         Array.ForEach(await _earlier.TakeNoticesAsync(), script.Notice);

@@ -29,6 +29,7 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
     private readonly Queue<ReadResult> _unrun = new();
     private int _exit = ExitCode.Done;
     private WriteAttempt? _lastOrder;
+    private Task<string?>? _firstLine;
 
     /// <summary>The attempt whose outcome a failure states: the order in progress, or at the end the last one. Null
     /// between orders, where a program would take the failure for the reply to its next command.</summary>
@@ -39,6 +40,17 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
 
     /// <inheritdoc cref="Command.IsScripted"/>
     public bool IsScripted { get; init; }
+
+    /// <summary>Why none of its orders may run; null if they may.</summary>
+    public string? OrderFault { get; set; }
+
+    /// <summary>The first line, which is still run afterward; null if it does not arrive in time.</summary>
+    public async Task<string?> PeekLineAsync(TimeSpan patience, CancellationToken cancellation)
+    {
+        Task<string?> line = _firstLine = ReadLineAsync(cancellation);
+        await ((Task)line).WaitAsync(patience, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return line.IsCompletedSuccessfully ? await line : null;
+    }
 
     /// <summary>Runs to the end of the input, to <c>exit</c>, or to the first failure.</summary>
     /// <returns>The exit code of the first command that failed, else 0.</returns>
@@ -57,6 +69,7 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
 
             Reply reply = read.Command is null
                 ? Reply.Error(ExitCode.Usage, "command", read.Fault!.Message)
+                : read.MayBeOrder && OrderFault is not null ? Reply.Error(ExitCode.Usage, "command", OrderFault)
                 : await Confirmation.RunAsync(
                     read.Command,
                     (step, options) => target.RunAsync(step, read.Source + options, attempt, cancellation), dialog,
@@ -109,7 +122,7 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
 
     private async Task<ReadResult?> PeekAsync(IScriptTarget target, CancellationToken cancellation)
     {
-        while (_unrun.Count == 0 && await target.AwaitInputAsync(ReadLineAsync(cancellation), cancellation) is { } line)
+        while (_unrun.Count == 0 && await target.AwaitInputAsync(NextLineAsync(cancellation), cancellation) is { } line)
         {
             foreach (ReadResult read in CommandParser.Parse(line))
             {
@@ -124,6 +137,10 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
 
         return _unrun.Count == 0 ? default(ReadResult?) : _unrun.Peek();
     }
+
+    // The first line was requested before there was a client, whose end must stop the wait for it too.
+    private Task<string?> NextLineAsync(CancellationToken cancellation) =>
+        Interlocked.Exchange(ref _firstLine, null)?.WaitAsync(cancellation) ?? ReadLineAsync(cancellation);
 
     private async Task<string?> ReadLineAsync(CancellationToken cancellation)
     {

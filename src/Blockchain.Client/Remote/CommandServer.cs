@@ -4,6 +4,7 @@ using System.Threading.Channels;
 using Blockchain.Client.Application;
 using Blockchain.Client.Files;
 using Blockchain.Client.Prompt;
+using Blockchain.Client.Service;
 using Blockchain.Client.Web;
 using Blockchain.Commands;
 using Blockchain.Host;
@@ -113,7 +114,8 @@ internal sealed class CommandServer(ClientApplication app, ClientFolder folder)
         http.Response.ContentType = "application/x-ndjson";
         Channel<string> notices = Channel.CreateUnbounded<string>();
         WriteAttempt attempt = new() { Advice = OrderAdvice.Single };
-        Task<Reply> running = RunAsync(request, attempt, notices.Writer, http.RequestAborted);
+        using ScriptCall call = new();
+        Task<Reply> running = RunAsync(request, attempt, call, notices.Writer, http.RequestAborted);
         await foreach (string notice in notices.Reader.ReadAllAsync(http.RequestAborted))
         {
             await WriteAsync(new CommandOutput(notice), http);
@@ -127,11 +129,15 @@ internal sealed class CommandServer(ClientApplication app, ClientFolder folder)
             null, reply.Exit, request.Json ? [] : reply.Lines, answer, reply.Json as ProblemDto,
             attempt.Outcome.Name());
         await WriteAsync(output, http);
-        reply.Outcomes.ToList().ForEach(app.Session.Told);
+
+        // Writing to a script that has gone does not fail.
+        http.RequestAborted.ThrowIfCancellationRequested();
+        reply.Outcomes.ToList().ForEach(app.Session.Reported);
     }
 
     private async Task<Reply> RunAsync(
-        CommandRequest request, WriteAttempt attempt, ChannelWriter<string> notices, CancellationToken cancellation)
+        CommandRequest request, WriteAttempt attempt, ScriptCall call, ChannelWriter<string> notices,
+        CancellationToken cancellation)
     {
         bool submits = false;
         try
@@ -145,7 +151,7 @@ internal sealed class CommandServer(ClientApplication app, ClientFolder folder)
             command = command is Command.Pay pay ? pay with { Content = request.File ?? [] } : command;
             command = command with { Attendance = request.Attendance, IsScripted = request.IsScripted };
             submits = command.Requirement.Submits;
-            CommandRunner runner = new(app, line => notices.TryWrite(line)) { Attempt = attempt };
+            CommandRunner runner = new(app, line => notices.TryWrite(line)) { Attempt = attempt, Call = call };
             return await runner.WaitForMembershipAsync(command, cancellation)
                 ?? await runner.RunAsync(command, cancellation);
         }

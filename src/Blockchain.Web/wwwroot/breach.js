@@ -12,6 +12,7 @@ const MEANINGS = {
     "no-double": "A transfer appears in the ledger twice.",
     "nothing-lost": "An accepted transfer is missing from the ledger.",
     order: "Two banks wrote to the same ledger.",
+    "paid-once": "A stored transfer was sent after its owner had paid it from another device.",
     progress: "The system has stopped making progress.",
     recovery: "A restored bank lost a block that it could have recovered.",
     resolution: "A resolved fork stopped the bank again.",

@@ -38,6 +38,22 @@ public sealed class ClientVerbTests : IAsyncLifetime
         again.Output.Should().Be("1  a  10.00");
     }
 
+    [Theory]
+    [InlineData("b; t a 5", "", 1)]
+    [InlineData(null, "t a 5\n", 1)]
+    [InlineData(null, "b\nt a 5\n", 2)]
+    public async Task A_script_without_a_name_places_no_order(string? commands, string input, int accounts)
+    {
+        await RunAsync("a", "balance");
+
+        string[] client = ["client", "--bank", _bank.Address.Authority];
+        RunResult result =
+            await ProcessRunner.RunAsync(_data, input, commands is null ? client : [.. client, "-c", commands]);
+
+        (result.ExitCode, result.Errors.Contains("Add --name")).Should().Be((2, true), result.ToString());
+        (await RunAsync("a", "balance all")).Lines.Where(line => line.Contains(" 10.00")).Should().HaveCount(accounts);
+    }
+
     [Fact]
     public async Task A_transfer_is_paid_recorded_and_verified()
     {

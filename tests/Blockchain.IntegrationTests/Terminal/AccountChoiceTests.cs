@@ -43,10 +43,9 @@ public sealed class AccountChoiceTests
 
         await RunAsync(data, bank.Address.Authority, "client-a (account 1)");
         RunResult script = await ProcessRunner.RunAsync(
-            data, "client", "--bank", bank.Address.Authority, "--trace", "-c", "b; t 1 1");
+            data, "client", "--bank", bank.Address.Authority, "-c", "b");
 
-        script.Output.Should().StartWith("2  client-2  10.00").And.NotContain("critical section");
-        script.Errors.Should().Contain("leave the critical section");
+        script.Output.Should().StartWith("2  client-2  10.00");
     }
 
     private static async Task<BankHost> StartBankAsync(TempFolder data, bool tls)

@@ -120,6 +120,8 @@ internal sealed class NetworkSession : IClientSession, IClientInternals, ISyncTa
 
     public IntentOrigin? OriginOf(TransferId id) => null;
 
+    public UntoldPayments? Payments => null;
+
     public bool IsCopied(TransferId id) => false;
 
     public Task<T> ReadAsync<T>(Func<ClientProcess, T> read) => Task.FromResult(read(Process));

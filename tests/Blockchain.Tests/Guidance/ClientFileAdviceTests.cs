@@ -202,7 +202,7 @@ public sealed class ClientFileAdviceTests : IAsyncLifetime
         ApiResponse answer = await app.AnswerAsync(
             Requirement.Transfer, new DefaultHttpContext().Request.ToApi(), async op =>
             {
-                await new TransferCommand(op, null, false).SubmitAsync(transfer);
+                await new TransferCommand(op, null, null).SubmitAsync(transfer);
                 throw new FormatException("a defect");
             });
 

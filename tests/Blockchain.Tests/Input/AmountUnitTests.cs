@@ -47,7 +47,7 @@ public sealed class AmountUnitTests : IDisposable
     [InlineData("t bob 5 K. Smith", "K. Smith")]
     [InlineData("t bob 5 K Street parking", "K Street parking")]
     [InlineData("t bob 5 Penny", "Penny")]
-    [InlineData("t bob 5 Pence family", "Pence family")]
+    [InlineData("t bob 5.00 Pence family", "Pence family")]
     [InlineData("t bob 5 Million Mile Run", "Million Mile Run")]
     [InlineData("t bob 5 Million Dollar Baby", "Million Dollar Baby")]
     [InlineData("t bob 5 Million Dollar raffle", "Million Dollar raffle")]

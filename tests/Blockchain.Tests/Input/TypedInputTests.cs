@@ -68,7 +68,7 @@ public sealed class TypedInputTests : IDisposable
         await _alice.RunAsync("t bob 1 --key märz");
 
         (await _alice.RunAsync("t bob 1 --key ma\u0308rz")).Exit.Should().Be(1);
-        (await _alice.RunAsync("t bob 1 --key “März” --dry-run")).Output.Should().Match("warning: *märz*READY*");
+        (await _alice.RunAsync("t bob 2 --key “März” --dry-run")).Output.Should().Match("warning: *märz*READY*");
         _alice.Recorded.Should().ContainSingle();
     }
 
@@ -86,6 +86,9 @@ public sealed class TypedInputTests : IDisposable
             List<string> parts = ["bob", (i % 2 == 0 ? "$" : "") + amount, .. memo];
             parts.Insert(random.Next(parts.Count + 1), i % 3 == 0 ? $"--key=k{i}" : $"--key k{i}");
             string line = $"{verbs[random.Next(verbs.Length)]} {string.Join(' ', parts)}";
+
+            // "0.01 - 7" may be a subtraction.
+            line += memo is ["-", [>= '0' and <= '9', ..], ..] ? " --yes" : "";
 
             (await _alice.RunAsync($"{line}; {line} # again")).Exit.Should().Be(0, line);
             expected.Add($"2|{amount}|k{i}|{string.Join(' ', memo)}");

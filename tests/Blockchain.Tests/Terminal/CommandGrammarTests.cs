@@ -161,7 +161,7 @@ public sealed class CommandGrammarTests
     [InlineData("t 2", "transfer: a payee and an amount are needed. " + Usage)]
     [InlineData("t 2 --wait", "transfer: a payee and an amount are needed. " + Usage)]
     [InlineData("t 2 1 --now",
-        "transfer has no option --now; it has --key, --memo, --wait, --dry-run, --strict. "
+        "transfer has no option --now; it has --key, --memo, --wait, --dry-run, --yes, --allow-similar, --strict. "
         + "If it is text, write --memo=\"TEXT\".")]
     [InlineData("pay --dry-run",
         "pay: name one file, in quotes if it has spaces. Usage: pay FILE.csv [--atomic] "

@@ -49,7 +49,7 @@ public sealed class PromptTextTests
         (await RunAsync(payer, "t 2 to 1 3")).Should().StartWith("it is ambiguous whether 2 or 3");
         (await RunAsync(payer, "t 1 200 to bob")).Should().StartWith("this is ambiguous");
         (await RunAsync(payer, "t 1 2 'to bob' --dry-run")).Should().Contain("READY");
-        (await RunAsync(payer, "t 1 2 to bob --dry-run", atPrompt: false)).Should().Match("warning: this is*READY*");
+        (await RunAsync(payer, "t 1 2 to bob --dry-run", atPrompt: false)).Should().StartWith("this is ambiguous");
         (await RunAsync(payer, "t 1 200 to bbo")).Should().Match("this is ambiguous*t bob AMOUNT");
         (await RunAsync(payer, "t 1 200 to david")).Should().Match("this is ambiguous*t CLIENT AMOUNT");
         (await RunAsync(payer, "t 1 150 to cover rent --dry-run")).Should().Contain("pays bob 150.00");

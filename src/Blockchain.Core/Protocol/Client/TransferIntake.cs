@@ -231,9 +231,11 @@ internal sealed class TransferIntake
     {
         bool hasPaid = unknown is { Outcome: Outcome.Success, Transfer.Terms: not Setting }
             && !_context.State.FinishedIntents.Contains(unknown.Transfer.Id);
-        if (hasPaid && !_context.Rules.HasFlag(ProtocolRules.NoHold) && _watched.Remove(unknown.Transfer.Signer))
+        int signer = unknown.Transfer.Signer;
+        if (hasPaid && !_context.Rules.HasFlag(ProtocolRules.NoHold) && _watched.Remove(signer))
         {
-            Mark(_marked.Union(Intents.Stored));
+            // A number that this client had on another history may now be someone else's.
+            Mark(_marked.Union(Intents.Stored.Where(id => Intents.Find(id)!.Signer == signer)));
         }
     }
 

@@ -16,9 +16,10 @@ internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = fals
 
     public ListTerms Terms { get; init; } = ListTerms.Command;
 
-    /// <summary>Equal for keys that deserve a warning.</summary>
+    /// <summary>Equal for keys that resemble each other.</summary>
     public string FormOf(string key) => FromCsv ? KeyForms.Similar(key) : KeyForms.Retyped(key);
 
+    /// <returns>A rejection if a similar key has the same accounts and amount, and otherwise at most a note.</returns>
     public (Rejection? Rejection, string? Warning) Check(Transfer order, IdempotencyResolver keys, LedgerState ledger)
     {
         string key = order.PaymentKey;
@@ -34,14 +35,15 @@ internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = fals
         }
 
         // CollectionCheck holds such a row if it is owed, so that the other retries go ahead.
-        bool isOwed = order.Terms is TransferTerms.Collection
+        bool isOwed = FromCsv && order.Terms is TransferTerms.Collection
             && ledger.Collections.FindFailure(order.To, key)?.Transfer.From == order.From;
-        if (FromCsv && !Confirmed && !isOwed
-            && Array.Find(sameMoney, each => KeyForms.IsResaved(each.PaymentKey, key)) is { } resaved)
+        if (!Confirmed && !isOwed && sameMoney is [var first, ..])
         {
-            return Refuse(
-                resaved,
-                $"A spreadsheet may have reformatted the key. Use the original, or {Terms.AllowSimilar} to pay again.");
+            string cause = KeyForms.Retyped(first.PaymentKey) == KeyForms.Retyped(key)
+                ? "The keys differ only in letter case or quotation marks."
+                : "A spreadsheet may have reformatted the key.";
+            string remedy = FromCsv ? $", or {Terms.AllowSimilar} to pay again" : " to repeat that order";
+            return Refuse(first, $"{cause} Use the original{remedy}.");
         }
 
         return (null, !Confirmed && matches is [var similar, ..]
@@ -49,10 +51,10 @@ internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = fals
                 + "key."
             : null);
 
-        (Rejection, string?) Refuse(Transfer first, string advice) => (
+        (Rejection, string?) Refuse(Transfer used, string advice) => (
             new Rejection(
                 RejectionCode.KeyLookalike,
-                $"'{key}' seems to be paid already as '{first.PaymentKey}' ({Describe(first, ledger)}). {advice}"),
+                $"'{key}' seems to be paid already as '{used.PaymentKey}' ({Describe(used, ledger)}). {advice}"),
             null);
     }
 

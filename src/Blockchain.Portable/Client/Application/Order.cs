@@ -13,8 +13,15 @@ internal abstract record Order
     /// <summary>The idempotency key; null for none.</summary>
     public string? Key { get; init; }
 
-    /// <summary>Whether a doubt stops it.</summary>
-    public bool IsStrict { get; init; }
+    /// <summary>Whether it is refused if it resembles an earlier order. False once that question is answered.</summary>
+    public bool IsStrict { get; init; } = true;
+
+    /// <summary>Whether it is a command, which unlike a request over HTTP may have been entered without a key.
+    /// </summary>
+    public bool IsCommand { get; init; }
+
+    /// <inheritdoc cref="PaymentOrder.Call"/>
+    public ScriptCall? Call { get; init; }
 
     /// <summary>What is wrong with it whatever the ledger says; null if nothing is.</summary>
     public Rejection? Invalid => Check() ?? Malformed(FieldText.CheckMemo(Memo) ?? FieldText.CheckKey(Key));
@@ -37,7 +44,13 @@ internal abstract record Order
     protected abstract Rejection? Check();
 
     protected TransferOrder ToTransfer(string other, Money amount, TransferTerms? terms) =>
-        new(other, amount, Memo, Key ?? string.Empty) { Terms = terms, IsStrict = IsStrict };
+        new(other, amount, Memo, Key ?? string.Empty)
+        {
+            Terms = terms,
+            IsStrict = IsStrict,
+            IsCommand = IsCommand && terms is not Setting,
+            Call = terms is Setting ? null : Call,
+        };
 }
 
 /// <summary>Either a transfer or a rejection.</summary>

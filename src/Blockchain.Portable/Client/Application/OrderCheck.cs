@@ -21,8 +21,11 @@ internal sealed record OrderCheck(Transfer Transfer)
 
     public string? Warning { get; init; }
 
-    /// <summary>Whether <see cref="Warning"/> is a doubt.</summary>
+    /// <summary>Whether <see cref="Warning"/> says that it may have been paid by hand.</summary>
     public bool HasDoubt { get; init; }
+
+    /// <summary>The paid <see cref="UnreportedTwins"/> in spite of which the user wants it booked.</summary>
+    public TransferId[] AcceptedTwins { get; init; } = [];
 
     public string? PayeeWarning { get; private init; }
 

@@ -40,6 +40,9 @@ internal enum RejectionCode
     /// <summary>The payer may have paid the failed collection by hand.</summary>
     CollectionHeld,
 
+    /// <summary>It equals an order whose result was never reported.</summary>
+    Unreported,
+
     /// <summary>The client is stopping. Nothing was stored, so a retry is safe.</summary>
     Stopping,
 }
@@ -54,6 +57,11 @@ internal sealed record Rejection(RejectionCode Code, string Summary, Advice? Adv
     /// <summary>Whether nobody answers at the bank's address, and the client has a chain with its account and no reason
     /// to doubt it. See <see cref="Requirement.Replays"/>.</summary>
     public bool IsOutage { get; init; }
+
+    /// <summary>Whether the order resembles an earlier one. That is a question if the order passes without
+    /// <see cref="Order.IsStrict"/>.</summary>
+    public bool IsResemblance =>
+        Code is RejectionCode.KeyLookalike or RejectionCode.CollectionHeld or RejectionCode.Unreported;
 
     /// <summary>The last part of the problem type, in <c>--json</c> output and over HTTP.</summary>
     public string Kind => Code switch

@@ -20,7 +20,6 @@ internal sealed class TransferOperations(
             process => new TransferResult.Preview(check.Transfer, process.Ledger.Decide(check.Transfer))
             {
                 Warnings = Warnings(check),
-                HasDoubt = check.HasDoubt,
             });
     }
 
@@ -34,6 +33,11 @@ internal sealed class TransferOperations(
         {
             attempt.Begin();
             (check, result) = await CheckAndSubmitAsync(order, cancellation);
+        }
+
+        if (result is TransferResult.Accepted)
+        {
+            Array.ForEach(check.AcceptedTwins, session.Reported);
         }
 
         if (wait is not null && check.Key is { State: KeyState.Pending, First: { } first }
@@ -216,7 +220,9 @@ internal sealed class TransferOperations(
         // Terms may need a call to the bank first.
         (OrderCheck check, SubmitResult? submitted) = await session.CheckAndSubmitAsync(
             process => Check(order, process),
-            static check => check is { IsNew: true, Transfer.Terms: null } ? PaymentOrder.Of(check.Transfer) : null);
+            check => check is { IsNew: true, Transfer.Terms: null }
+                ? PaymentOrder.Of(check.Transfer, call: order.Call)
+                : null);
         if (submitted is not null)
         {
             return (check, ResultOf(check.Transfer, submitted));
@@ -235,7 +241,9 @@ internal sealed class TransferOperations(
             keys.Refresh(process);
         }
 
-        OrderCheck check = OrderCheck.Of(order, process, keys, KeyLookalikes.Typed);
+        KeyLookalikes lookalikes = order.IsStrict && !isListRow ? KeyLookalikes.Typed : new(Confirmed: true);
+        OrderCheck check = OrderCheck.Of(order, process, keys, lookalikes);
+        check = order.IsCommand ? UnreportedTwins.Review(check, order.IsStrict, process, session) : check;
         return CollectionCheck.Concerns(check, process)
             ? new CollectionCheck(process, session.Internals.Owed, keys).Review(check, order.IsStrict, isListRow)
             : check;
@@ -274,7 +282,7 @@ internal sealed class TransferOperations(
         }
 
         _retry = transfer.Terms is TransferTerms.Collection ? new RetryWatch(keys) : null;
-        return ResultOf(transfer, await session.SubmitAsync(PaymentOrder.Of(transfer, _retry?.Of(order))));
+        return ResultOf(transfer, await session.SubmitAsync(PaymentOrder.Of(transfer, _retry?.Of(order), order.Call)));
     }
 
     private async Task<TransferResult> AwaitOutcomeAsync(
@@ -297,7 +305,7 @@ internal sealed class TransferOperations(
             && await KnownResultAsync(await CheckAsync(order)) is { } winner)
         {
             // The key was paid in a block that this client had not fetched yet.
-            session.Told(submitted.Id);
+            session.Reported(submitted.Id);
             return winner;
         }
 

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
+using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
@@ -22,7 +23,14 @@ internal sealed record TransferOrder(string To, Money Amount, string Memo, strin
     public TransferOrder? OlderReading { get; init; }
 
     /// <inheritdoc cref="Order.IsStrict"/>
-    public bool IsStrict { get; init; }
+    public bool IsStrict { get; init; } = true;
+
+    /// <summary>Whether it is a command that moves money, so that it is checked by <see cref="UnreportedTwins"/>.
+    /// </summary>
+    public bool IsCommand { get; init; }
+
+    /// <inheritdoc cref="PaymentOrder.Call"/>
+    public ScriptCall? Call { get; init; }
 
     public TransferOrder AsCollection() => this with { Terms = new TransferTerms.Collection() };
 

@@ -47,11 +47,7 @@ internal abstract record TransferResult
     public sealed record Held(HeldTransfer Stored) : TransferResult;
 
     /// <summary>A dry run: the outcome that it would have now. The transfer has no id.</summary>
-    public sealed record Preview(Transfer Transfer, Outcome Outcome) : TransferResult
-    {
-        /// <summary>Whether one of its warnings is a doubt.</summary>
-        public bool HasDoubt { get; init; }
-    }
+    public sealed record Preview(Transfer Transfer, Outcome Outcome) : TransferResult;
 
     /// <summary>It would abort, and was not submitted because that would upgrade the ledger's format for nothing. The
     /// transfer has no id.</summary>

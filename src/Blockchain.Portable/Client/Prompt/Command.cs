@@ -37,6 +37,9 @@ public abstract record Command
 
     internal Attendance Attendance { get; init; }
 
+    /// <summary>Set for a single order.</summary>
+    internal AnswerOptions Given { get; init; }
+
     /// <summary>Whether it comes from <c>-c</c> or is run with <c>--json</c>. Such a command may have a terminal that
     /// nobody watches, so no new question may be added to it.</summary>
     internal bool IsScripted { get; init; }
@@ -66,9 +69,6 @@ public abstract record Command
     {
         /// <summary>Only check it, and show what would be paid.</summary>
         public bool DryRun { get; init; }
-
-        /// <inheritdoc cref="Order.IsStrict"/>
-        internal bool IsStrict { get; init; }
 
         /// <summary>Whether it was written as AMOUNT to CLIENT.</summary>
         internal bool IsAmountFirst { get; init; }

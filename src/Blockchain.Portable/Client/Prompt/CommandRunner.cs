@@ -46,6 +46,9 @@ public sealed class CommandRunner
     /// throws; if null, a notice does.</summary>
     internal WriteAttempt? Attempt { get; init; }
 
+    /// <summary>That command, if it is a script's.</summary>
+    internal ScriptCall? Call { get; init; }
+
     /// <summary>Carries out one command and waits for its outcome.</summary>
     /// <exception cref="OperationCanceledException">The caller, or the client, has stopped.</exception>
     public Task<Reply> RunAsync(Command command, CancellationToken cancellationToken) =>
@@ -165,7 +168,7 @@ public sealed class CommandRunner
         return reply is null ? null : reply with { Json = copy.Mark(reply.Json) };
     }
 
-    private TransferCommand Transfers(Operation op) => new(op, _notice, _isAtPrompt);
+    private TransferCommand Transfers(Operation op) => new(op, _notice, Call);
 
     private StatementCommand Statements(Operation op) => new(op, _notice, _columns);
 

@@ -6,7 +6,7 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Client.Prompt;
 
 /// <summary>The part of a command that runs where the user is. The client that carries it out may be another process,
-/// so it answers a doubt with <see cref="Needed"/>, and the command is sent again once the user agrees.</summary>
+/// so it answers a question with <see cref="Needed"/>, and the command is sent again once the user agrees.</summary>
 internal static class Confirmation
 {
     private const string Unconfirmed = "unconfirmed";
@@ -24,7 +24,7 @@ internal static class Confirmation
             _ => run(command, string.Empty),
         };
 
-    /// <summary>Runs a command at a terminal, and again if it has a doubt that the user accepts.</summary>
+    /// <summary>Runs a command at a terminal, and again if the user answers its question with yes.</summary>
     public static async Task<Reply> AskAsync(Func<Attendance, Task<Reply>> run, ListDialog dialog, string question)
     {
         Reply reply = await run(Attendance.Attended);

@@ -27,8 +27,8 @@ internal static class MandateCommands
             Collect.Name, [], Collect.Arguments, Collect.Summary, Collect.Options, ReadCollection,
             "NAME need not be online. 'collect FILE.csv' takes a list with the columns from, amount, key and memo, and "
                 + "the options of 'pay' except --atomic. It collects what it can, and ends with who still owes. "
-                + "'collect --owed' retries those rows; see 'help owed'. --strict skips any retry whose payer has sent "
-                + "money since it failed.") with
+                + "'collect --owed' retries those rows; see 'help owed'. A retry whose payer has sent money since it "
+                + "failed is held; --allow-similar collects it anyway.") with
         {
             FileOptions = ListCommand.OptionsOf(isCollection: true).With(OwedCommand.Option),
         },

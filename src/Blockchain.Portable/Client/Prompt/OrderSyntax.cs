@@ -6,11 +6,12 @@ namespace Blockchain.Client.Prompt;
 /// <summary>The grammar that the commands for single orders share.</summary>
 internal static class OrderSyntax
 {
-    public const string StrictHelp = "--strict refuses a doubtful command, such as one with the amount 30 / 3.";
+    public const string QuestionHelp = "A script is refused where a person would be asked, and so is anyone with "
+        + "--strict. --yes accepts an ambiguous line as it is read, and --allow-similar books an order that resembles "
+        + "an earlier one.";
 
-    public static readonly OptionSet Options = new(["--key"], "--wait", "--dry-run");
-    public static readonly OptionSet MemoOptions =
-        new([.. Options.Valued, Arguments.Memo], [.. Options.Flags, QuestionPolicy.StrictOption]);
+    public static readonly OptionSet Options = new(["--key"], ["--wait", "--dry-run", .. AnswerOptions.Names]);
+    public static readonly OptionSet MemoOptions = new([.. Options.Valued, Arguments.Memo], Options.Flags);
 
     /// <param name="read">Makes the order without its memo and key; null if the words do not fit.</param>
     /// <param name="memoAt">The position of the memo, which follows the amount; null if there is none.</param>
@@ -21,7 +22,7 @@ internal static class OrderSyntax
     {
         OptionSet options = memoAt is null ? Options : MemoOptions;
         string usage = $"{arguments}{(memoAt is null ? "" : " [--memo TEXT]")} [--key KEY] [--dry-run]";
-        details = memoAt is null ? details : $"{details} {StrictHelp}".TrimStart();
+        details = memoAt is null ? details : $"{details} {QuestionHelp}".TrimStart();
         return CommandSpec.WithOptions(name, [], usage, summary, options, Read, details);
 
         ReadResult Read(CommandWords words)
@@ -34,10 +35,14 @@ internal static class OrderSyntax
                 return fault ?? new ParseFault($"{name}: {expected}. Usage: {name} {arguments}");
             }
 
-            order = order with { Memo = memo, Key = given["--key"], IsStrict = given.Has(QuestionPolicy.StrictOption) };
+            order = order with { Memo = memo, Key = given["--key"] };
             return order.Invalid is { } invalid
                 ? new ParseFault(invalid.Message)
-                : new Command.Place(order, given.Has("--dry-run")) { Doubt = given.FindDoubt(memoAt - 1) };
+                : new Command.Place(order, given.Has("--dry-run"))
+                {
+                    Doubt = given.FindDoubt(memoAt - 1),
+                    Given = AnswerOptions.Of(given),
+                };
         }
     }
 }

@@ -9,14 +9,14 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Client.Prompt;
 
 /// <summary><c>transfer</c>, <c>withdraw</c> and <c>refund</c>: their grammar, handler and output.</summary>
-internal sealed class TransferCommand(Operation op, Action<string>? notice, bool isAtPrompt)
+internal sealed class TransferCommand(Operation op, Action<string>? notice, ScriptCall? call)
 {
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "transfer", ["t", "send"], "TO AMOUNT [MEMO] [--key KEY] [--wait]",
         "pay a client, as in: t bob 5 lunch", OrderSyntax.MemoOptions, Read,
         "TO is a name or account number; 'AMOUNT to CLIENT' also works. --key pays at most once per idempotency key, "
             + "--wait waits for the result, and --dry-run only checks. --memo TEXT takes any text as the memo. "
-            + $"{OrderSyntax.StrictHelp} 'send TXID' sends a held transfer.");
+            + $"{OrderSyntax.QuestionHelp} 'send TXID' sends a held transfer.");
 
     public static readonly CommandSpec WithdrawSpec = OrderSyntax.Spec(
         "withdraw", "AMOUNT [MEMO]", "take AMOUNT out of the ledger", null,
@@ -78,7 +78,7 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
         {
             DryRun = dryRun,
             Doubt = arguments.FindDoubt(isAmountFirst ? null : 1),
-            IsStrict = arguments.Has(QuestionPolicy.StrictOption),
+            Given = AnswerOptions.Of(arguments),
             IsAmountFirst = isAmountFirst,
             SecondAccount = secondAccount,
             OtherPayee = WordOrder.OtherPayee(arguments.Values),
@@ -92,7 +92,9 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
 
     public async Task<Reply> RunAsync(Command command, Order order, bool dryRun, CancellationToken cancellation)
     {
-        if (await ScreenAsync(command, order, dryRun, cancellation) is { } stopped)
+        OrderQuestions questions = new(op, notice, command, dryRun);
+        order = order with { IsStrict = !questions.AllowsSimilar, IsCommand = true, Call = call };
+        if (await questions.CheckReadingAsync(order, cancellation) is { } stopped)
         {
             return stopped;
         }
@@ -102,7 +104,8 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
         BankWait wait = op.Wait(notice);
         TransferResult result = await op.RunAsync(order, dryRun, wait, cancellation);
         Warn(result);
-        return dryRun ? Render(result, wording) : RenderOutcome(result, wait, wording);
+        return await questions.CheckResultAsync(order, result, cancellation)
+            ?? (dryRun ? Render(result, wording) : RenderOutcome(result, wait, wording));
     }
 
     public async Task<Reply> RunAsync(Command.SendHeld command, CancellationToken cancellation)
@@ -120,17 +123,20 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
             return (null, await RunAsync(command, CancellationToken.None));
         }
 
+        OrderQuestions questions = new(op, notice, command, dryRun: false);
+        MoneyOrder order = OrderOf(command) with { IsStrict = !questions.AllowsSimilar, IsCommand = true };
         if ((await RefuseIfAmbiguousAsync(command)
-            ?? await ScreenAsync(command, OrderOf(command), dryRun: false, CancellationToken.None)) is { } refusal)
+            ?? await questions.CheckReadingAsync(order, CancellationToken.None)) is { } refusal)
         {
             return (null, refusal);
         }
 
-        TransferResult result = await op.Transfers.PayAsync(OrderOf(command).Resolve(), null, CancellationToken.None);
+        TransferResult result = await op.Transfers.PayAsync(order.Resolve(), null, CancellationToken.None);
         Warn(result);
         return result is TransferResult.Accepted accepted
             ? (accepted.Submission, null)
-            : (null, Render(result, await op.Session.NamesAsync()));
+            : (null, await questions.CheckResultAsync(order, result, CancellationToken.None)
+                ?? Render(result, await op.Session.NamesAsync()));
     }
 
     /// <summary>The reply to <c>cancel</c>, for which a cancellation is a success.</summary>
@@ -142,7 +148,7 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
         TransferResult.Settled { Event: var settled } =>
             WithNote(Replies.Settled(settled, wording), result.Note) with { Outcomes = [settled.Block.Transfer.Id] },
         TransferResult.Recorded { IsReplay: true, Block: Block.Payment { Outcome: Outcome.Success } block } paid =>
-            Replies.PaidBefore(block, paid.Index, paid.Hash, wording),
+            Replies.PaidBefore(block, paid.Index, paid.Hash, wording) with { Outcomes = [block.Transfer.Id] },
         TransferResult.Recorded { Block: Block.Payment block } recorded =>
             Replies.Recorded(block, recorded.Index, recorded.Hash, wording),
         TransferResult.Preview { Outcome: Outcome.Success } preview =>
@@ -178,7 +184,6 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
         Memo = command.Memo,
         Key = command.PaymentKey.Length == 0 ? null : command.PaymentKey,
         OlderReading = command.OlderReading,
-        IsStrict = command.IsStrict,
     };
 
     private static Reply Unsettled(
@@ -194,66 +199,10 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
                 transfer.PaymentKey.Length == 0 ? null : transfer.PaymentKey, dryRun));
     }
 
-    /// <summary>Applies the <see cref="QuestionPolicy"/>.</summary>
-    /// <returns>Null to carry out the order.</returns>
-    private async Task<Reply?> ScreenAsync(Command command, Order order, bool dryRun, CancellationToken cancellation)
-    {
-        string? doubt = command.Doubt ?? await WordOrder.FindPayerFirstAsync(command, op.Queries);
-        if (doubt is not null && command.Attendance != Attendance.Confirmed)
-        {
-            notice?.Invoke($"warning: {doubt}");
-        }
-
-        // Only the ledger shows whether the retry of a collection is in doubt.
-        bool mayBeRetry = order is MoneyOrder { MayBeRetry: true };
-        Attendance attendance = dryRun ? Attendance.Unattended : command.Attendance;
-
-        // Scripts that pay by number with a numeric memo must keep running, even with --strict or at a terminal.
-        bool isForPromptOnly = doubt is not null && command.Doubt is null;
-        QuestionAction action = isForPromptOnly
-            ? new QuestionPolicy(IsStrict: false, isAtPrompt ? attendance : Attendance.Unattended).Action
-            : new QuestionPolicy(order.IsStrict, attendance).Action;
-        if (action == QuestionAction.Proceed || (doubt is null && !mayBeRetry))
-        {
-            return null;
-        }
-
-        Wording wording = await op.Session.NamesAsync();
-        TransferResult plan = await op.RunAsync(order, dryRun: true, op.Wait(notice), cancellation);
-        if (plan.IsReplay || (doubt is null && plan is TransferResult.Preview { HasDoubt: false }))
-        {
-            return null;
-        }
-
-        Warn(plan);
-        if (plan is not TransferResult.Preview preview)
-        {
-            return Render(plan, wording);
-        }
-
-        notice?.Invoke($"{wording.Of(preview.Transfer)}{Replies.Details(preview.Transfer)}");
-        return action == QuestionAction.Ask
-            ? Confirmation.Needed("the command was not confirmed; nothing was booked.")
-            : Reply.Error(
-                ExitCode.Failed, "refused", "the input is ambiguous and --strict is set, so nothing was booked.");
-    }
-
-    private async Task<Reply?> RefuseIfAmbiguousAsync(Command.Transfer command)
-    {
-        if (await WordOrder.FindAmbiguityAsync(command, op.Queries) is not { } ambiguity)
-        {
-            return null;
-        }
-
-        if (command.IsAmountFirst || isAtPrompt)
-        {
-            return Reply.Error(ExitCode.Usage, "command", ambiguity);
-        }
-
-        // With the payee first, existing scripts rely on this reading.
-        notice?.Invoke($"warning: {ambiguity}");
-        return null;
-    }
+    private async Task<Reply?> RefuseIfAmbiguousAsync(Command.Transfer command) =>
+        await WordOrder.FindAmbiguityAsync(command, op.Queries) is { } ambiguity
+            ? Reply.Error(ExitCode.Usage, "command", ambiguity)
+            : null;
 
     private void Warn(TransferResult result)
     {

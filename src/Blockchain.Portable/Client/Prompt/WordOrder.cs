@@ -45,7 +45,7 @@ internal static class WordOrder
                 ? TransferOrder.NumberOf(second.Text)
                 : null;
 
-    /// <summary>A warning if three numbers also make sense as FROM TO AMOUNT; otherwise null.</summary>
+    /// <summary>The question if three numbers also make sense as FROM TO AMOUNT; otherwise null.</summary>
     public static async Task<string?> FindPayerFirstAsync(Command command, ClientQueries queries) =>
         command is Command.Transfer { SecondAccount: { } second } transfer
             && Math.Max(transfer.To.Number, second) <= (await queries.StatusAsync()).Accounts

@@ -48,7 +48,7 @@ internal sealed partial class ClientService
                 await chain.KeepAsync(keep.Checkpoint, stoppingToken).ConfigureAwait(false);
                 break;
             case ClientOutput.PersistIntent persist:
-                _untold.Accept(persist.Transfer);
+                _untold.Accept(persist.Transfer, _submitting.Id == persist.Transfer.Id ? _submitting.Call : null);
                 intents.Accept(persist.Number, persist.Transfer, persist.Anchor);
                 break;
             case ClientOutput.ForgetIntent forget:
@@ -115,7 +115,7 @@ internal sealed partial class ClientService
             _copied.Add(ids);
         }
 
-        ids.ToList().ForEach(_untold.Tell);
+        ids.ToList().ForEach(_untold.Report);
         intents.Erase(ids);
     }
 

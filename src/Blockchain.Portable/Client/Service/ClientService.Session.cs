@@ -13,6 +13,9 @@ internal sealed partial class ClientService
 {
     private static readonly TimeSpan LeaveCheckInterval = TimeSpan.FromMilliseconds(250);
 
+    // The single order that the loop is about to accept or reject.
+    private (TransferId Id, ScriptCall? Call) _submitting;
+
     /// <inheritdoc/>
     public string Name => folder.Identity.Name;
 
@@ -94,6 +97,9 @@ internal sealed partial class ClientService
     public Files.OwedFile Owed { get; } = new(folder.Path);
 
     /// <inheritdoc/>
+    public UntoldPayments Payments => _untold;
+
+    /// <inheritdoc/>
     public Rechecks Rechecks { get; } = new();
 
     /// <inheritdoc/>
@@ -133,6 +139,7 @@ internal sealed partial class ClientService
             {
                 if (decide(process) is { } order)
                 {
+                    _submitting = (id, order.Call);
                     return NewSubmit(order, id, now);
                 }
 

@@ -36,6 +36,8 @@ internal sealed class ExternalSession(IClientSession session) : IClientInternals
 
     public OwedFile? Owed => null;
 
+    public UntoldPayments? Payments => null;
+
     public Rechecks? Rechecks => null;
 
     public IntentOrigin? OriginOf(TransferId id) => null;

@@ -49,6 +49,9 @@ internal interface IClientInternals
     /// <summary>The owner's decisions about unpaid collections; null for an <see cref="ExternalSession"/>.</summary>
     OwedFile? Owed { get; }
 
+    /// <summary>The payments whose result somebody has not heard; null for an <see cref="ExternalSession"/>.</summary>
+    UntoldPayments? Payments { get; }
+
     /// <summary>The checks of queued transfers; null for an <see cref="ExternalSession"/>.</summary>
     Rechecks? Rechecks { get; }
 
@@ -92,6 +95,13 @@ internal static class ClientSessionExtensions
     extension(IClientSession session)
     {
         public IClientInternals Internals => session as IClientInternals ?? new ExternalSession(session);
+
+        /// <inheritdoc cref="UntoldPayments.Report"/>
+        public void Reported(TransferId id)
+        {
+            session.Internals.Payments?.Report(id);
+            session.Told(id);
+        }
 
         /// <summary>Runs a check, and submits the order that follows from it in the same visit to the loop.</summary>
         /// <returns>No submission if <paramref name="decide"/> returns no order.</returns>

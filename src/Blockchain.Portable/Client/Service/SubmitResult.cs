@@ -18,12 +18,16 @@ public sealed record PaymentOrder(int To, Money Amount, string Memo, string Paym
     /// <summary>Null if nothing that happens while it is queued can make it wrong.</summary>
     internal Recheck? Recheck { get; init; }
 
-    internal static PaymentOrder Of(Transfer transfer, Recheck? recheck = null) =>
+    /// <summary>The script's command that waits for the result; null if no script does.</summary>
+    internal ScriptCall? Call { get; init; }
+
+    internal static PaymentOrder Of(Transfer transfer, Recheck? recheck = null, ScriptCall? call = null) =>
         new(transfer.To, transfer.Amount, transfer.Memo, transfer.PaymentKey)
         {
             Terms = transfer.Terms,
             From = transfer.From == transfer.Signer ? null : transfer.From,
             Recheck = recheck,
+            Call = call,
         };
 }
 

@@ -22,8 +22,10 @@ public static partial class ScaleWords
     /// left to <see cref="MayStart"/>.</summary>
     internal static string? AtStart(string text) => Leading().Match(text) is { Success: true } word ? word.Value : null;
 
-    /// <summary>Whether the first word may be a unit, as in Cent Pfand, or start a name, as in Hundred club.</summary>
-    internal static bool MayStart(string text) => IsUnit(WordsOf(text)[0]);
+    /// <summary>Whether the first word may be a unit, as in Cent Pfand. One capitalized number word starts a name, as
+    /// in Hundred club.</summary>
+    internal static bool MayStart(string text) => WordsOf($"{text} ") is [var first, var second, ..]
+        && IsUnit(first) && (!NumberInName().IsMatch(first) || IsUnit(second));
 
     /// <summary>The first word if it is a unit before a currency, as in Thousand euros; otherwise null.</summary>
     internal static string? BeforeCurrency(string text)
@@ -46,6 +48,9 @@ public static partial class ScaleWords
 
     [GeneratedRegex($@"^({Units})\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Unit();
+
+    [GeneratedRegex($@"^(?!(?i:{Coins})\z)[A-Z][a-z]+\z", RegexOptions.CultureInvariant)]
+    private static partial Regex NumberInName();
 
     [GeneratedRegex(
         $@"^(?!K \p{{Lu}}\p{{Ll}})(({Units}|{Suffixes}|(?i:cents|centimes|centavos|pennies))(?=[.,:!)]*(\s|\z))"
