@@ -114,10 +114,8 @@ public sealed class OptionTextTests
 
     private bool LosesLastWord(string[] line)
     {
-        // An admin option that is followed by another and by no value is refused by the command itself.
-        bool lacksValue = false;
-        (string[] words, string? fault) = OptionText.Protect(_root, line, _ => lacksValue = true);
-        if (fault is not null || lacksValue)
+        (string[] words, string? fault) = OptionText.Protect(_root, line);
+        if (fault is not null)
         {
             return false;
         }
