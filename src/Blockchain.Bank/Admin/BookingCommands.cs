@@ -17,7 +17,7 @@ internal static class BookingCommands
     private static readonly AdminParameter LockOut =
         new(Yes, "Accept locking out old clients if the ledger moves to a newer format.");
 
-    private static readonly AdminParameter NeverAsk = new(Strict, "Never ask, even at a terminal, and act as a script.");
+    private static readonly AdminParameter NeverAsk = new(Strict, "Never ask, even at a terminal.");
 
     private static readonly AdminParameter[] AnyBooking =
     [

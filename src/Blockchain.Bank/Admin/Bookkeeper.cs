@@ -200,7 +200,8 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
 
         if (!body.Confirm && body.Strict != false && CloseCommand.ConsequencesOf(plan) is [_, ..] questions)
         {
-            string summary = $"the account of {account.Name} was not closed. To close it for good all the same, add --yes:";
+            string summary =
+                $"the account of {account.Name} was not closed. To close it for good all the same, add --yes:";
             throw OrderRunner.Conflict("confirmation-required", string.Join("\n  ", [summary, .. questions]));
         }
 

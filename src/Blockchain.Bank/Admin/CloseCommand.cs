@@ -3,7 +3,8 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Bank.Admin;
 
-/// <summary><c>admin close</c>. Closing is permanent, so what it would leave unpaid or unguarded is a question.</summary>
+/// <summary><c>admin close</c>. Closing is permanent, so what it would leave unpaid or unguarded is a question.
+/// </summary>
 internal static class CloseCommand
 {
     public static AdminAction Create(CloseBody body, QuestionAction onQuestion, AdminConsole console) =>

@@ -46,8 +46,8 @@ internal sealed record DepositCheck
             ? $"{order.Key} is already deposited in block {index}; only the date differs: "
                 + $"{(date is null ? "none" : $"{date:O}")} was recorded. Do not repeat the same deposit. "
                 + "If this is a different deposit, give it a new key. If it comes from another transaction download, "
-                + "give that file a new prefix with --strict, but first remove the rows that were booked with "
-                + "another date or none, because they could be deposited twice."
+                + "give that file a new prefix, but first remove the rows that were booked with another date, "
+                + "because they would be deposited twice."
             : KeyUse.Of(transfer with { Memo = first.Memo }, ledger).IsRetry
                 ? $"{order.Key} is already deposited in block {index}, with the memo \"{first.Memo}\". Use a new key "
                     + "only for a second deposit."

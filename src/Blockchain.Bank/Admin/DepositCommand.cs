@@ -63,7 +63,10 @@ internal sealed class DepositCommand(Arguments arguments, Money amount, AdminCon
         try
         {
             BookingDto result = await SendOrAskAsync(bank, sent, cancel);
-            return Describe(deposit, result) with { OnReported = result.DryRun ? null : () => unreported?.Clear(sent.Key) };
+            return Describe(deposit, result) with
+            {
+                OnReported = result.DryRun ? null : () => unreported?.Clear(sent.Key),
+            };
         }
         catch when (deposit.Key is null && console.Attempt.Outcome == WriteOutcome.NotApplied)
         {

@@ -43,7 +43,7 @@ internal sealed class DepositOverlap
     {
         (DatedRow row, Transfer earlier, bool isDated) = shared;
         string when = isDated ? $"with the value date {row.Date:O}" : $"booked on {DerivedKeys.DayOf(earlier)}";
-        string key = earlier.PaymentKey.Length == 0 ? ", without a key" : $", as '{earlier.PaymentKey}'";
+        string key = CallKey.IsUnnamed(earlier.PaymentKey) ? ", without a key" : $", as '{earlier.PaymentKey}'";
         string memo = earlier.Memo.Length == 0 || shared.IsCertain
             ? string.Empty
             : $", with the memo \"{FieldText.Excerpt(earlier.Memo)}\"";
@@ -99,7 +99,8 @@ internal sealed class DepositOverlap
             join deposit in deposits on (row.Id, row.Amount) equals (deposit.To, $"{deposit.Amount}") into equal
             where equal.Any()
             select new RowHold(
-                row.Line, $"{row.Name} already has a deposit of {row.Amount}, and this row has no date to tell them apart.");
+                row.Line,
+                $"{row.Name} already has a deposit of {row.Amount}, and this row has no date to tell them apart.");
     }
 
     /// <summary>Matches rows and undated deposits that all have one account and amount.</summary>

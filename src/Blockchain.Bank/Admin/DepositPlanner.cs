@@ -136,8 +136,10 @@ internal sealed class DepositPlanner
     {
         ILookup<int, string> reasons = holds.ToLookup(hold => hold.Line, hold => hold.Text);
         _rows = _rows.ConvertAll(row => row.Status != RowStates.Ready ? row
-            : blocks.TryGetValue(row.Line, out long block) ? row with { Status = RowStates.DepositedBefore, Block = block }
-            : reasons.Contains(row.Line) ? row with { Status = RowStates.Held, Reason = string.Join(' ', reasons[row.Line]) }
+            : blocks.TryGetValue(row.Line, out long block)
+                ? row with { Status = RowStates.DepositedBefore, Block = block }
+            : reasons.Contains(row.Line)
+                ? row with { Status = RowStates.Held, Reason = string.Join(' ', reasons[row.Line]) }
             : row);
     }
 
@@ -215,8 +217,11 @@ internal sealed class DepositPlanner
         DepositRowDto planned = new(
             row.Line, account.Id, account.Name, entry.Amount.ToString(), entry.Key, entry.Memo,
             order.ValueDate?.ToString("O", CultureInfo.InvariantCulture), RowStates.Ready, Block: null);
-        _rows.Add(result != RowResult.Repeated ? planned
-            : row.Uncertainty is { } reason ? planned with { Status = RowStates.Held, Reason = reason }
-            : planned with { Status = RowStates.DepositedBefore, Block = check.Repeats?.Block });
+        _rows.Add(result != RowResult.Repeated ? planned : planned with
+        {
+            Status = row.Uncertainty is null ? RowStates.DepositedBefore : RowStates.Held,
+            Reason = row.Uncertainty,
+            Block = check.Repeats?.Block,
+        });
     }
 }

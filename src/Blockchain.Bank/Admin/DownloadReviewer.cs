@@ -20,10 +20,10 @@ internal static class DownloadReviewer
         BankService service, DownloadBody body, CancellationToken cancellationToken)
     {
         // The same bytes get the same keys. The rows of any other download are compared by their dates.
+        byte[] hash = body.OriginalHash is [_, ..] ? body.OriginalHash : SHA256.HashData(body.File);
         ListOptions options = body.Options with
         {
-            KeyPrefix = KeyFamily
-                + Convert.ToHexStringLower((body.OriginalHash ?? SHA256.HashData(body.File))[..DigestBytes]),
+            KeyPrefix = KeyFamily + Convert.ToHexStringLower(hash[..DigestBytes]),
             Sign = ListSyntax.Positive,
             IsFromPage = true,
             Choices = body.Choices,
@@ -49,7 +49,8 @@ internal static class DownloadReviewer
         ListFindings findings = PageFindings.Of(
             plan.Findings.Errors.Where(error => !unchosen.Contains(error.Line)),
             [.. plan.Findings.Questions, .. plan.List.Questions, .. WarnOfFiltered(source)],
-            [.. plan.Holds.Concat(plan.Repeats).Select(hold => hold.Message), .. plan.Reversals, .. plan.Findings.Notes],
+            plan.Holds.Concat(plan.Repeats).Select(hold => hold.Message).Concat(plan.Reversals)
+                .Concat(plan.Findings.Notes),
             plan.List.Notes, plan.List.Columns, locksOut: plan.Objection is not null);
         return new DownloadReview(findings, rows, DescribeLeftOut(plan, body.Outgoing), $"{plan.Balances}");
     }

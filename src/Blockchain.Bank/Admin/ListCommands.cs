@@ -10,9 +10,10 @@ namespace Blockchain.Bank.Admin;
 /// <summary>The admin commands that take a CSV file, and their output.</summary>
 internal static class ListCommands
 {
+    // Removing a row would change the derived keys of the account's other rows, which are booked by now.
     private const string HoldAdvice =
-        "Remove a held row from the file if it is deposited already. If every held row is a further payment, add "
-            + $"{QuestionPolicy.SimilarOption}.";
+        "If a held row is deposited already, nothing is left to do: leave it in the file. If all rows that resemble "
+            + $"earlier deposits are further payments, repeat the command with {QuestionPolicy.SimilarOption}.";
 
     public static AdminAction Import(ListRequest request) => async (bank, cancel) =>
     {
@@ -53,7 +54,8 @@ internal static class ListCommands
         (byte[] file, ListOptions options) = await request.LoadAsync(
             (content, chosen) => AmountList.Parse(content, ListLayout.Deposits, chosen, ListLedger.Empty).Columns,
             cancel);
-        DepositListBody body = new(file, date, request.Arguments.Has(QuestionPolicy.SimilarOption)) { Options = options };
+        DepositListBody body =
+            new(file, date, request.Arguments.Has(QuestionPolicy.SimilarOption)) { Options = options };
         WriteAttempt attempt = request.Console.Attempt;
         bool isConfirmed = request.OnQuestion == QuestionAction.Proceed;
         if (request.IsAttended)
@@ -89,8 +91,9 @@ internal static class ListCommands
     };
 
     private static string DescribeDryRun(string verb, string[] questions, bool isConfirmed) =>
-        $"dry run: nothing was {verb}"
-            + (questions is [] || isConfirmed ? null : ". Correct the list, or add --yes if it is right as it is read.");
+        questions is [] || isConfirmed
+            ? $"dry run: nothing was {verb}"
+            : $"dry run: nothing was {verb}. Correct the list, or add --yes if it is right as it is read.";
 
     private static string[] Table(ImportDto result)
     {

@@ -56,12 +56,13 @@ internal sealed record ListRequest(string File, ListOptions Options, Arguments A
         return questions is [_, ..];
     }
 
-    /// <summary>Asks the operator about each held row.</summary>
+    /// <summary>Asks the operator about each held row, unless its key is used, so that it cannot be booked.
+    /// </summary>
     /// <returns>The lines to deposit all the same.</returns>
     public async Task<int[]> AcceptAsync(DepositRowDto[] rows)
     {
         List<int> accepted = [];
-        foreach (DepositRowDto row in rows.Where(row => row.Reason is not null))
+        foreach (DepositRowDto row in rows.Where(row => row is { Reason: not null, Block: null }))
         {
             await Console.Notices.WriteLineAsync($"line {row.Line}: {row.Reason}");
             if (await Console.ConfirmAsync($"deposit {row.Amount} for {row.Name} anyway?"))

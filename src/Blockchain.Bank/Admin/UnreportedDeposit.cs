@@ -11,8 +11,8 @@ namespace Blockchain.Bank.Admin;
 /// result is reported. It has the key that was made up for the call, with which a repeat is safe.</summary>
 internal sealed class UnreportedDeposit(LedgerFolder folder, DepositBody deposit, Money amount)
 {
-    private readonly string _path = Path.Combine(folder.Path, "unreported-" + Convert.ToHexStringLower(SHA256.HashData(
-        Encoding.UTF8.GetBytes($"{deposit.Account.ToUpperInvariant()}\n{amount}\n{deposit.Date}\n{deposit.Memo}"))[..8]));
+    private readonly string _path = Path.Combine(
+        folder.Path, NameFor($"{deposit.Account.ToUpperInvariant()}\n{amount}\n{deposit.Date}\n{deposit.Memo}"));
 
     /// <returns>Null if every equal deposit has been reported.</returns>
     public string? FindKey() => File.Exists(_path) ? File.ReadAllText(_path) : null;
@@ -27,4 +27,7 @@ internal sealed class UnreportedDeposit(LedgerFolder folder, DepositBody deposit
             File.Delete(_path);
         }
     }
+
+    private static string NameFor(string terms) =>
+        $"unreported-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(terms))[..8])}";
 }

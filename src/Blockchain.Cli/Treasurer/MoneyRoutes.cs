@@ -30,10 +30,10 @@ internal sealed class MoneyRoutes(AdminLink link, DownloadMemory memory, Treasur
                 AllowSimilar = true,
             };
             BookingDto plan = await bank.Admin.DepositAsync(body with { DryRun = true }, bank.Stopping);
-            string[] doubts = plan.Block is null ? await FindTwinAsync(bank, plan.Name, body) : [];
-            if (plan.Block is not null || order.Reviewed is null || doubts.Except(order.Reviewed).Any())
+            string[] questions = plan.Block is null ? await FindTwinAsync(bank, plan.Name, body) : [];
+            if (plan.Block is not null || order.Reviewed is null || questions.Except(order.Reviewed).Any())
             {
-                return new OrderAnswer(plan, doubts, IsDone: plan.Block is not null);
+                return new OrderAnswer(plan, questions, IsDone: plan.Block is not null);
             }
 
             log.Did($"is depositing {AmountOf(body.Amount)} for {plan.Name}, with the key {body.Key}");
@@ -86,7 +86,7 @@ internal sealed class MoneyRoutes(AdminLink link, DownloadMemory memory, Treasur
         DownloadBody body = new(
             request.File, sheet.Options, memory.Choices, request.Accepted, sheet.Choices.Outgoing, request.ExpectTotal,
             ShortensMemos: sheet.Choices.ShortensMemos,
-            OriginalHash: request.Original is { } original ? SHA256.HashData(original) : null);
+            OriginalHash: request.Original is [_, ..] original ? SHA256.HashData(original) : null);
         (SheetAnswer columns, DownloadReview? review) =
             await sheet.ReviewAsync(() => bank.Page.ReviewDownloadAsync(body, bank.Stopping));
         if (request.Columns is not null && review is { Findings.Conflicts: [] })

@@ -54,6 +54,8 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             ? TotalRows.Check(header, totals, rows, opposite)
             : (damagedTotals, []);
         bool areTotalsPlain = !totals.Exists(total => TotalRows.MayBePayment(header, total, transfers));
+        bool endsInSum = checksTotals && oddTotals is [] && totals is [var sum] && transfers is [_, .., var last]
+            && last.Line < sum.Line;
         var returns = ReturnedRows.Find(header, reader, ledger, transfers, opposite);
         var unmatched = RowFilter.FindUnmatched(header, all);
         ListRow[] results =
@@ -87,7 +89,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             Questions = all.Count == 0 ? CheckEmpty(header, titles, ledger) :
             [
                 .. areTotalsPlain ? [] : oddTotals, .. unmatched.Questions, .. FindMoved(header, all, ledger),
-                .. FindGaps(header, all, totals), .. FindRowQuestions(rows, [.. byIsBlank[true]]),
+                .. FindGaps(header, all, totals, endsInSum), .. FindRowQuestions(rows, [.. byIsBlank[true]]),
                 // A deposit's memo and date identify it in later lists.
                 .. layout == ListLayout.Deposits ? UnusedColumns.FindMisnamed(header, transfers) : [],
             ],
@@ -209,9 +211,9 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
     }
 
     private static IEnumerable<(int Line, string Text)> FindGaps(
-        ListHeader header, List<CsvRecord> transfers, List<CsvRecord> totals)
+        ListHeader header, List<CsvRecord> transfers, List<CsvRecord> totals, bool endsInSum)
     {
-        foreach (CsvRecord bare in totals.Where(record => TotalRows.IsUnlabeled(header, record)))
+        foreach (CsvRecord bare in totals.Where(record => !endsInSum && TotalRows.IsUnlabeled(header, record)))
         {
             yield return (bare.Line, "this row has only an amount, so it may be a total or an incomplete transfer.");
         }

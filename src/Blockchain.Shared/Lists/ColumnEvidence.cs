@@ -29,7 +29,8 @@ internal sealed class ColumnEvidence
     /// <summary>Whether it sorts deposits into a few kinds, by words or one-character codes. Where no amount has a
     /// sign, those may be the directions, in any language.</summary>
     public bool MayBeDirections => IsDeposit
-        && _column.Values.Take(UnusedColumns.MaxChoices + 1).Count() is > 1 and <= UnusedColumns.MaxChoices and var kinds
+        && _column.Values.Take(UnusedColumns.MaxChoices + 1).Count() is var kinds and > 1
+        && kinds <= UnusedColumns.MaxChoices
         && (kinds <= UnusedColumns.MaxGroups || 2 * kinds <= _column.Records.Count)
         && _values.Any(value => value.Length == 1 || !value.Any(char.IsAsciiDigit));
 

@@ -55,7 +55,8 @@ internal static partial class ColumnWords
 
     private static readonly string[][] Pairs =
     [
-        .. "debit credit,débit crédit,dr cr,db cr,d c,soll haben,s h,out in,outgoing incoming,withdrawal deposit,- +"
+        .. ("debit credit,débit crédit,debet credit,debet kredit,debito credito,débito crédito,dr cr,db cr,d c,d k,"
+            + "soll haben,s h,af bij,dare avere,debe haber,out in,outgoing incoming,withdrawal deposit,- +")
             .Split(',').Select(pair => pair.Split(' ')),
     ];
 
@@ -64,7 +65,7 @@ internal static partial class ColumnWords
         (Sense.Unmistakable, "cents"),
         (Sense.Outgoing | Sense.Unmistakable, "debit débit dbit soll outgoing outflow withdrawal"),
         (Sense.Incoming | Sense.Unmistakable, "credit crédit crdt haben incoming inflow deposit"),
-        (Sense.Outgoing, "debits dr db d s out sent expense payable -"),
+        (Sense.Outgoing, "debits dr db d s out sent expense payable - af debet debito débito dare debe"),
         (Sense.Incoming, "credits cr c h in income receivable received +"),
         (Sense.Failed, "denied declined rejected canceled cancelled reversed void refunded returned"),
         (Sense.Failed | Sense.Unsettled, "failed"),
@@ -73,7 +74,6 @@ internal static partial class ColumnWords
 
     private static readonly Dictionary<string, Topic> Topics = HeadingTable
         .SelectMany(row => row.Headings.Split(','), (row, heading) => (heading, row.Topic))
-        .Concat(Pairs.SelectMany(HeadingsOf, (_, heading) => (heading, Topic.Side)))
         .ToDictionary(StringComparer.OrdinalIgnoreCase);
 
     private static readonly Dictionary<string, Sense> Senses = ValueTable
@@ -83,12 +83,15 @@ internal static partial class ColumnWords
     public static Sense Of(string value) => Senses.GetValueOrDefault(value.TrimEnd('.'));
 
     /// <summary>Disregards case and punctuation.</summary>
-    public static Topic TopicOf(string heading) => Topics.GetValueOrDefault(string.Join(' ', Split(heading)));
+    public static Topic TopicOf(string heading)
+    {
+        string[] words = Split(heading);
+        return Array.Exists(Pairs, pair => !pair.Except(words, StringComparer.OrdinalIgnoreCase).Any())
+            ? Topic.Side
+            : Topics.GetValueOrDefault(string.Join(' ', words));
+    }
 
     public static string[] Split(string heading) => [.. Word().Matches(heading).Select(word => word.Value)];
-
-    private static string[] HeadingsOf(string[] pair) =>
-        [$"{pair[0]} {pair[1]}", $"{pair[1]} {pair[0]}", $"{pair[0]} or {pair[1]}", $"{pair[1]} or {pair[0]}"];
 
     [GeneratedRegex(@"[\p{L}\p{M}\p{N}]+|(?<=^|/)[+-](?=/|\z)")]
     private static partial Regex Word();

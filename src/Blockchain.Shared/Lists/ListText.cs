@@ -46,7 +46,8 @@ internal static class ListText
         }
 
         using StreamReader reader = new(new MemoryStream(bytes), encoding, detectEncodingFromByteOrderMarks: true);
-        string text = reader.ReadToEnd().TrimStart('\ufeff').TrimEnd('\u001a').Replace("\r\n", "\n").Replace('\r', '\n');
+        string text = reader.ReadToEnd().TrimStart('\ufeff').TrimEnd('\u001a')
+            .Replace("\r\n", "\n").Replace('\r', '\n');
         if (BankFormats.NameOf(text) is { } format)
         {
             throw new InvalidDataException($"it is in the {format} format. Download it from online banking as CSV.");

@@ -100,7 +100,8 @@ public sealed class MemberList
     {
         _notes.Add(header.DescribeIgnored());
         _errors.AddRange(Columns.Conflicts.Select(conflict => (header.Line, conflict.ToString())));
-        _questions.AddRange(UnusedColumns.FindMisnamed(header, members).Select(each => (each.Line, (string?)each.Text)));
+        _questions.AddRange(
+            UnusedColumns.FindMisnamed(header, members).Select(each => (each.Line, (string?)each.Text)));
     }
 
     private void ReadMembers(ListHeader header, MemberReader reader, List<CsvRecord> members)

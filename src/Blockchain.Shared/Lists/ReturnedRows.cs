@@ -49,8 +49,8 @@ internal static class ReturnedRows
     {
         string text = header.Options.Choices is null
             ? $"line {back} may be a reversal of this payment: it has the same account and amount, and is left out for "
-                + $"its sign. If so, remove both lines, and have the payment refunded if it is booked. If not, remove "
-                + $"line {back}."
+                + "its sign. If so, leave both lines in the file, and have the payment refunded if it is booked. If "
+                + $"not, remove line {back}."
             : $"line {back} may be a reversal of this payment, because it pays the same amount to the same payer. If "
                 + "so, neither row is booked. If this one is deposited already, the member gives it back.";
         return new RowHold(payment, text) { Return = back };

@@ -260,7 +260,9 @@ internal sealed partial class RowReader(ListHeader header, ListLedger ledger, Li
         string message = $"the amount {amount} and the next cell {next} read like the single amount {amount},{next}. "
             + "Write the amount with a decimal point and no comma.";
         bool isLikely = next.Contains('.') || next is "00" or "000" || record.Cells.Length > header.Record.Cells.Length;
-        return isLikely ? (message, null) : (null, message);
+
+        // Whoever filters on the next column says which values it has.
+        return isLikely ? (message, null) : (null, header.Conditions.Contains(header.Amount + 1) ? null : message);
     }
 
     [GeneratedRegex(@"^(account|acct\.?)[ _-]?(numbers?|no\.?|nr\.?|id|#)\z")]

@@ -64,10 +64,8 @@ public sealed class DepositBatchTests
         (await paying).Index.Should().BeLessThan(second.Results[0].Block!.Value);
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task A_list_skips_a_row_that_was_deposited_meanwhile_and_stops_at_a_refused_one(bool hasRoute)
+    [Fact]
+    public async Task A_list_skips_a_row_that_was_deposited_meanwhile_and_stops_at_a_refused_one()
     {
         await using Site site = await Site.StartAsync();
         await site.ImportAsync("name\nann\ngone\n");
@@ -75,7 +73,7 @@ public sealed class DepositBatchTests
             "deposit", $"to,amount,key\n{Rows(4)}gone,1,x\nann,1,y\n", "--dry-run");
         await site.AdminAsync("deposit", "ann", "1", "--key", "row1");
         await site.AdminAsync("close", "gone");
-        using HttpClient http = Connect(site, hasRoute);
+        using HttpClient http = Connect(site);
         DepositSender sender = new(Rest.Over<IBankControl>(http, AdminJson.Default), new(), isConfirmed: false);
 
         (await sender.SendAsync(plan with { Rows = plan.Rows[..3] }, default)).Rows.Select(row => row.Status)
@@ -91,12 +89,13 @@ public sealed class DepositBatchTests
     {
         await using Site site = await Site.StartAsync();
         await site.ImportAsync("name\nann\n");
-        using HttpClient http = Connect(site, hasRoute: true);
+        using HttpClient http = Connect(site);
         IBankControl bank = Rest.Over<IBankControl>(http, AdminJson.Default);
         DepositBody plain = new("ann", "1"), similar = plain with { Key = "K" };
 
         (await SendAsync(plain with { Key = "k" }, similar)).Results.Should().ContainSingle();
-        (await Assert.ThrowsAsync<ApiException>(() => SendAsync(similar, plain with { Key = "a" }))).Type.Should().EndWith("lookalike");
+        (await Assert.ThrowsAsync<ApiException>(() => SendAsync(similar, plain with { Key = "a" })))
+            .Type.Should().EndWith("lookalike");
         (await SendAsync(plain with { Key = "a" }, plain with { Key = "b" }, plain with { DryRun = true })).Results
             .Should().HaveCount(2);
         (await Assert.ThrowsAsync<ApiException>(() => SendAsync(plain with { Key = "c" }, plain))).Message
@@ -116,18 +115,6 @@ public sealed class DepositBatchTests
     private static string Rows(int count, string more = "") =>
         string.Concat(Enumerable.Range(0, count).Select(i => $"ann,1,row{i}{more}\n"));
 
-    private static HttpClient Connect(Site site, bool hasRoute)
-    {
-        DirectHandler direct = new(AdminCredential.Find(site.Folder)!, null);
-        return new(hasRoute ? direct : new OlderBank { InnerHandler = direct }) { BaseAddress = site.Bank.Address };
-    }
-
-    private sealed class OlderBank : DelegatingHandler
-    {
-        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancel)
-        {
-            request.RequestUri = new Uri($"{request.RequestUri}".Replace(AdminRoutes.Deposits, "/admin/unknown"));
-            return base.SendAsync(request, cancel);
-        }
-    }
+    private static HttpClient Connect(Site site) =>
+        new(new DirectHandler(AdminCredential.Find(site.Folder)!, null)) { BaseAddress = site.Bank.Address };
 }

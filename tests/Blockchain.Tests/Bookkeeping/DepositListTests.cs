@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Json;
 using Blockchain.Bank.Admin;
 using Blockchain.Client.Csv;
 using Blockchain.Host;
@@ -26,9 +25,9 @@ public sealed class DepositListTests
         await site.AdminAsync("close", "ann");
         const string June = Headings + "ann,30,a,,2024-05-28\nbob,30,b,,2024-06-03\n";
 
-        await RefuseAsync(June, "--yes", "*line 2*closed*--strict skips it.");
-        await RefuseAsync(June + "ann,30,c,,2024-06-04\n", "--strict", "*1 error*line 4*closed.");
-        await site.RunListAsync<DepositListDto>("deposit", June, "--strict");
+        await RefuseAsync(June + "ann,30,c,,2024-06-04\n", "--yes", "*1 error*line 4*closed.");
+        await RefuseAsync(June, "--allow-similar", "*line 2*closed.");
+        await site.RunListAsync<DepositListDto>("deposit", June);
 
         (await site.BalancesAsync()).Should().Be("bob 40.00, ann 0.00");
 
@@ -81,18 +80,6 @@ public sealed class DepositListTests
             .WithMessage("*no option --memo*");
     }
 
-    // An older bank refuses members that it does not know.
-    [Fact]
-    public void The_new_members_of_a_deposit_are_sent_only_when_they_are_used()
-    {
-        DepositBody plain = new("ann", "5");
-
-        Json(plain).Should().NotContainAny("dryRun", "date");
-        Json(plain with { DryRun = true, Date = "2025-12-31" }).Should().ContainAll("\"dryRun\":true", "2025-12-31");
-
-        static string Json(DepositBody body) => JsonSerializer.Serialize(body, AdminJson.Default.DepositBody);
-    }
-
     [Fact]
     public async Task A_list_is_deposited_once_and_a_bad_row_stops_all_of_it()
     {
@@ -111,7 +98,7 @@ public sealed class DepositListTests
             ("ann,-5,x,,", "line 3: *refused"), ("ann,5,x,,1/2/2026", "line 3: *ambiguous"),
             ("ann,5,1.2E+11,,", "line 3: *rewritten"), ("Total,2,,,", "line 3: *add up to 1.00"),
             ("bob,5,b,,", "line 3: *only the date differs"), ("ann,1200,17,,", "line 3: *already as '0017'"),
-            ("ann,5,B,,", "--yes*line 3: *resembles 'b'"), ("ann,5,x,,20.12.2962", "line 3: *in the future"),
+            ("ann,5,x,,20.12.2962", "line 3: *in the future"),
             ("bob,5,b,rent,2026-01-02", "line 3: *already deposited*with the memo"),
         })
         {
@@ -120,10 +107,10 @@ public sealed class DepositListTests
         }
 
         await FluentActions.Awaiting(() => RunAsync("name;amount;key;Datum\nann;5,00;d;03.01.2026\n"))
-            .Should().ThrowAsync<ApiException>().WithMessage("*--yes*'Datum' is ignored*");
+            .Should().ThrowAsync<ApiException>().WithMessage("*'Datum' has dates*--column date=Datum*");
         (await site.BalancesAsync()).Should().Be("ann 1200.00, bob 5.00, gone 0.00");
         (await RunAsync(Headings + "ann,1200,17,,\n", "--allow-similar")).Should().Equal("SUCCESS");
-        (await RunAsync(Headings + "ann,5,B,,\n", "--yes")).Should().Equal("SUCCESS");
+        (await RunAsync(Headings + "ann,5,B,,\n")).Should().Equal("SUCCESS");
         await site.Awaiting(s => s.AdminAsync("deposit", "ann")).Should().ThrowAsync<CliException>()
             .WithMessage("wrong arguments*");
 

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Blockchain.Cli.Operations;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Csv;
@@ -46,17 +45,18 @@ public sealed class ExpectedTotalTests
         {
             await FluentActions.Awaiting(() => DepositAsync("157", option)).Should().ThrowAsync<ApiException>()
                 .WithMessage("*150.00, which is 7.00 less*now:  130.00*ready:  1 row  20.00*held:  1 row  30.00*"
-                    + "--where:  1 row  7.00*--sign:  1 row  -4.00*line 2 is held*");
+                    + "--where:  1 row  7.00*--sign:  1 row  -4.00*line 2: ann already has*");
         }
 
         (await site.BalancesAsync()).Should().Be("ann 130.00, bob 0.00");
         (await DepositAsync("150")).Should().Contain("by status: HELD 30.00, SUCCESS 20.00");
-        (await DepositAsync("-1")).Should().ContainMatch("note: nothing is left*151.00 more*");
+        await FluentActions.Awaiting(() => DepositAsync("-1")).Should().ThrowAsync<ApiException>()
+            .WithMessage("*151.00 more*");
         (await site.BalancesAsync()).Should().Be("ann 130.00, bob 20.00");
 
         async Task<string[]> DepositAsync(params string[] total) => (await site.AdminAsync(
         [
-            "deposit", site.PathOf("list.csv"), "--key", "may", "--sign", "+", "--where", "kind=dues", "--strict",
+            "deposit", site.PathOf("list.csv"), "--key", "may", "--sign", "+", "--where", "kind=dues",
             "--expect-total", .. total,
         ])).Lines;
     }
@@ -67,7 +67,7 @@ public sealed class ExpectedTotalTests
         await using Site site = await Site.StartAsync(options => options.Tls = false);
         await site.ImportAsync("name,balance\nann,-5\n");
         string[] words = ["deposit", "ann", "5", "--key", "k", "--yes", "--expect-total"];
-        DepositBatchBody batch = new([new("ann", "5") { ExpectTotal = "5" }]);
+        DepositBatchBody batch = new([new("ann", "5", Key: "b") { ExpectTotal = "5" }]);
 
         await site.Awaiting(s => s.AdminAsync([.. words, "5"])).Should().ThrowAsync<ApiException>()
             .WithMessage("*5.00 less*");
@@ -75,14 +75,8 @@ public sealed class ExpectedTotalTests
             .Should().ThrowAsync<ApiException>().WithMessage("*5.00 less*");
         await site.AdminAsync([.. words, "0"]);
 
-        (await site.AdminAsync([.. words, "5"])).Lines.Should().ContainMatch("note: nothing is left*5.00 less*");
+        await site.Awaiting(s => s.AdminAsync([.. words, "5"])).Should().ThrowAsync<ApiException>()
+            .WithMessage("*5.00 less*");
         (await site.BalancesAsync()).Should().Be("ann 0.00");
-    }
-
-    [Fact]
-    public void An_older_bank_is_not_sent_the_member_unless_it_is_used()
-    {
-        JsonSerializer.Serialize(new("ann", "5"), AdminJson.Default.DepositBody).Should().NotContain("expect");
-        JsonSerializer.Serialize(new([]), AdminJson.Default.DepositListBody).Should().NotContain("expect");
     }
 }

@@ -22,7 +22,7 @@ public sealed partial class ListAdviceTests
     [InlineData("name,amount\nann,-4\nbo,2", "--sign positive: 0 2", "--sign negative: 4 0")]
     [InlineData(
         "name,amount,Booking date\nann,4,2025-01-02",
-        "--yes: 4 0", "--column 'date=Booking date': 4 0", "--ignore 'Booking date': 4 0")]
+        "--column 'date=Booking date': 4 0", "--ignore 'Booking date': 4 0")]
     public Task A_deposit_list_offers_every_reading(string csv, params string[] outcomes) =>
         FollowAsync(site => site.ImportAsync("name\nann\nbo\n"), "deposit", csv, ["--key", "k"], outcomes);
 
@@ -37,33 +37,29 @@ public sealed partial class ListAdviceTests
         FollowAsync(_ => Task.CompletedTask, "import", csv, [], outcomes);
 
     [Theory]
-    [InlineData("bo,40,2025-11-28\nann,25,2025-12-03", "--yes: 50 80", "--strict: 50 40", "--allow-similar: 50 80")]
-    [InlineData("bo,40,2025-11-28\nbo,40,2025-11-28", "--yes: 25 120", "--strict: 25 80", "--allow-similar: 25 120")]
-    public Task A_row_of_two_downloads_is_credited_again_only_by_choice(string rows, params string[] outcomes) =>
-        FollowAsync(DepositNovemberAsync, "deposit", $"name,amount,date\n{rows}", ["--key", "dec"], outcomes);
-
-    [Fact]
-    public async Task Only_the_same_account_amount_and_value_date_are_an_overlap()
+    [InlineData("bo,40,2025-11-28,\nann,25,2025-12-03,", "DEPOSITED_BEFORE SUCCESS", "ann 50.00, bo 40.00")]
+    [InlineData("bo,40,2025-11-28,\nbo,40,2025-11-28,", "DEPOSITED_BEFORE SUCCESS", "ann 25.00, bo 80.00")]
+    [InlineData("bo,40,2025-11-28,plot", "HELD", "ann 25.00, bo 80.00")]
+    [InlineData("bo,40,,", "HELD", "ann 25.00, bo 80.00")]
+    [InlineData("bo,41,2025-11-28,\nbo,40,2025-11-29,", "SUCCESS SUCCESS", "ann 25.00, bo 121.00")]
+    public async Task A_certain_repeat_is_never_credited_and_a_possible_one_only_by_choice(
+        string rows, string statuses, string balances)
     {
         await using Site site = await Site.StartAsync(options => options.Tls = false);
         await DepositNovemberAsync(site);
-        const string Next = "name,amount,date\nann,40,2025-11-28\nbo,41,2025-11-28\nbo,40,2025-11-29\nbo,40,\n";
 
-        await site.RunListAsync<DepositListDto>("deposit", Next, "--key", "dec");
-        DepositListDto again = await site.RunListAsync<DepositListDto>("deposit", November, "--key", "nov");
-        DepositListDto held = await site.RunListAsync<DepositListDto>(
-            "deposit", November, "--key", "x", "--strict", "--yes", "--allow-similar");
-        await site.Awaiting(s => s.RunListAsync<object>("deposit", Next, "--key", "y", "--strict", "--yes"))
-            .Should().ThrowAsync<ApiException>().WithMessage("*line 5: --strict compares value dates*");
+        (await DepositAsync("--yes")).Rows.Select(row => row.Status).Should().Equal(statuses.Split(' '));
+        await DepositAsync("--allow-similar");
+        await DepositAsync("--allow-similar");
 
-        again.Rows.Should().OnlyContain(row => row.Status == RowStates.DepositedBefore);
-        again.Notes.Should().ContainMatch("the earlier deposits * were booked on 2*");
-        held.Rows.Should().OnlyContain(row => row.Status == RowStates.Held);
-        (await site.BalancesAsync()).Should().Be("ann 65.00, bo 161.00");
+        (await site.BalancesAsync()).Should().Be(balances);
+
+        Task<DepositListDto> DepositAsync(string option) =>
+            site.RunListAsync<DepositListDto>("deposit", $"name,amount,date,memo\n{rows}\n", "--key", "dec", option);
     }
 
     [Fact]
-    public async Task A_strict_list_holds_what_an_earlier_list_booked_without_dates()
+    public async Task A_list_holds_what_an_earlier_list_booked_without_dates()
     {
         await using Site site = await Site.StartAsync(options => options.Tls = false);
         await site.ImportAsync("name\nann\nbo\n");
@@ -72,19 +68,19 @@ public sealed partial class ListAdviceTests
         string rows = $"bo,40,{today.AddDays(-9):O}\nbo,40,{today.AddDays(-8):O}\nann,25,{today.AddDays(-30):O}\n";
 
         DepositListDto second =
-            await site.RunListAsync<DepositListDto>("deposit", $"name,amount,date\n{rows}", "--key", "b", "--strict");
+            await site.RunListAsync<DepositListDto>("deposit", $"name,amount,date\n{rows}", "--key", "b");
 
-        second.Rows.Select(row => row.Status).Should().Equal(RowStates.Held, RowStates.Success, RowStates.Success);
+        second.Rows.Select(row => row.Status).Should().Equal(RowStates.Held, RowStates.Success, RowStates.Held);
     }
 
     [Fact]
-    public async Task A_strict_list_with_its_own_keys_holds_a_shared_row()
+    public async Task A_list_with_its_own_keys_holds_a_shared_row()
     {
         await using Site site = await Site.StartAsync(options => options.Tls = false);
         await DepositNovemberAsync(site);
         const string Keyed = "name,amount,date,key\nbo,40,2025-11-28,a\n";
 
-        (await site.RunListAsync<DepositListDto>("deposit", Keyed, "--strict", "--yes")).Rows
+        (await site.RunListAsync<DepositListDto>("deposit", Keyed, "--yes")).Rows
             .Should().ContainSingle().Which.Status.Should().Be("HELD");
 
         (await site.BalancesAsync()).Should().Be("ann 25.00, bo 40.00");
@@ -98,7 +94,7 @@ public sealed partial class ListAdviceTests
 
         await site.Awaiting(s => s.RunListAsync<object>(
                 "deposit", "ann,Af,40\nbo,Bij,25\n", "--column", "to=#1", "--column", "amount=#3", "--key", "k"))
-            .Should().ThrowAsync<ApiException>().WithMessage("*opposite directions*--where '#2=Bij'*");
+            .Should().ThrowAsync<ApiException>().WithMessage("*credits from debits*--where '#2=Bij'*");
     }
 
     [Fact]
@@ -113,7 +109,23 @@ public sealed partial class ListAdviceTests
             "deposit", $"{First}bo,40,2025-11-28 10:00,a\n", "--key", "k", "--where", "x=a");
 
         second.Rows.Single().Status.Should().Be(RowStates.Held);
-        second.Warnings.Should().ContainMatch("*may be this row or line 2*");
+        second.Rows.Single().Reason.Should().Match("*may be this row or line 2*");
+    }
+
+    [Fact]
+    public async Task The_advice_for_a_held_row_books_no_other_row_again()
+    {
+        await using Site site = await Site.StartAsync(options => options.Tls = false);
+        await site.ImportAsync("name\nbo\n");
+        await site.AdminAsync("deposit", "bo", "11", "--date", "2025-07-01");
+        await File.WriteAllTextAsync(site.PathOf("a.csv"), "name,amount,date\nbo,11,2025-07-01\nbo,50,2025-07-02\n");
+        string[] command = ["deposit", site.PathOf("a.csv"), "--key", "07"];
+
+        (await site.AdminAsync(command)).Lines[^1].Should().Match("*leave it in the file*repeat*--allow-similar.");
+        await site.AdminAsync(command);
+        (await site.BalancesAsync()).Should().Be("bo 61.00");
+        await site.AdminAsync([.. command, "--allow-similar"]);
+        (await site.BalancesAsync()).Should().Be("bo 72.00");
     }
 
     [Fact]
@@ -133,7 +145,7 @@ public sealed partial class ListAdviceTests
 
     // Ann owes 3, and has sent 2.
     [Theory]
-    [InlineData("collect --owed --strict", 1, "8.00")]
+    [InlineData("collect --owed", 1, "8.00")]
     [InlineData("owed forgive KEY", 0, "8.00")]
     [InlineData("collect --owed KEY", 0, "5.00")]
     public async Task An_unpaid_row_is_collected_after_a_part_payment_only_by_its_key(

@@ -12,7 +12,9 @@ public sealed class OperatorQuestionTests
 
     public static TheoryData<string, string, string, string> Questions => new()
     {
-        { "deposit", "to,amount,key,x\nann,1,a,Done\nbob,2,b,Cleared", "--where|x=Done|--where|x=Claered", "'claered'" },
+        {
+            "deposit", "to,amount,key,x\nann,1,a,Done\nbob,2,b,Cleared", "--where|x=Done|--where|x=Claered", "'claered'"
+        },
         { "deposit", "Household,amount,key\n2,1,a", "--column|to=Household", "account 2 is ann" },
         { "deposit", "Account no,Member,amount,key\n2,bob,1,a", "--column|to=Account no", "the row names bob" },
         { "deposit", "to,amount,key\nann,1,a\nbob,,b", "--ignore|#4", "has no amount" },
@@ -235,7 +237,8 @@ public sealed class OperatorQuestionTests
         await site.AdminAsync("deposit", "bob", "30", "cash");
 
         (await DepositAsync(site, "date,to,amount\n2020-05-03,ann,30\n2020-05-03,bob,30", "--key", "k"))
-            .Rows.Select(row => row.Reason).Should().ContainMatch("ann*value date*").And.ContainMatch("bob*booked*cash*");
+            .Rows.Select(row => row.Reason).Should().ContainMatch("ann*value date*")
+            .And.ContainMatch("bob*booked*cash*");
     }
 
     [Theory]

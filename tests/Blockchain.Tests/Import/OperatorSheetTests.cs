@@ -64,11 +64,9 @@ public sealed class OperatorSheetTests
             .Should().ThrowAsync<ApiException>().WithMessage("*--yes*display name of bo*");
         await site.AdminAsync("deposit", site.PathOf("list.csv"), "--key", "w", "--yes");
         await File.WriteAllTextAsync(site.PathOf("list.csv"), "name;amount;via\nclub;1;cash\n3;5;card\n");
-        await site.Awaiting(s => s.AdminAsync(Answering("n"), "deposit", s.PathOf("list.csv"), "--key", "w"))
-            .Should().ThrowAsync<CliException>().WithMessage("*not confirmed*");
-        using StringWriter notices = new();
-        await site.AdminAsync(new AdminConsole(notices, null), "deposit", site.PathOf("list.csv"), "--key", "w");
-        notices.ToString().Should().StartWith("column 'via' is not used");
+        await site.Awaiting(s => s.AdminAsync("deposit", s.PathOf("list.csv"), "--key", "w", "--yes"))
+            .Should().ThrowAsync<ApiException>().WithMessage("*'via' may tell credits from debits*--ignore via");
+        await site.AdminAsync("deposit", site.PathOf("list.csv"), "--key", "w", "--ignore", "via");
         await site.Awaiting(s => s.AdminAsync("deposit", "bo", "5", "--where", "a=b"))
             .Should().ThrowAsync<CliException>().WithMessage("*unexpected '5'*--where, give only a file*");
         (await site.BalancesAsync()).Should().Be("club 1.00, ann 25.00, bo 5.00");

@@ -99,16 +99,16 @@ public sealed class CsvInputTests : IDisposable
 
     [Theory]
     [InlineData(null, "--dry-run", 0)]
-    [InlineData(null, "", 1)]
+    [InlineData(null, "", 0)]
     [InlineData("", "", 0)]
     [InlineData("Y", "", 1)]
     [InlineData("n", "--yes", 1)]
-    public async Task A_doubtful_row_is_reported_and_a_person_is_asked_first(string? answer, string options, int paid)
+    public async Task An_ambiguous_row_is_paid_only_after_a_yes(string? answer, string options, int paid)
     {
         _alice.Answer = answer;
 
         (await _alice.PayFixtureAsync("decimal-comma-no-memo.csv", options))
-            .Output.Should().Match("warning: line 2: *2,50*");
+            .Output.Should().Match("*line 2: *2,50*");
         _alice.Recorded.Should().HaveCount(paid);
     }
 
@@ -197,7 +197,8 @@ public sealed class CsvInputTests : IDisposable
         }
 
         Encoding encoding = Pick(random, Encoding.UTF8, Encoding.Unicode, Encoding.BigEndianUnicode);
-        return encoding.GetBytes(Pick(random, "", "\ufeff") + string.Join(Pick(random, "\n", "\r\n", "\r"), lines));
+        string mark = encoding == Encoding.UTF8 ? Pick(random, "", "\ufeff") : "\ufeff";
+        return encoding.GetBytes(mark + string.Join(Pick(random, "\n", "\r\n", "\r"), lines));
 
         string Row(string[] cells) => string.Join(sep, columns.Select(column => cells[column]).Select(cell =>
             cell.AsSpan().ContainsAny(sep + "\"\n") || random.Next(4) == 0

@@ -23,8 +23,8 @@ public sealed class OrdinarySheetTests : IDisposable
     [Theory]
     [InlineData("carol,0.00,b,", "--strict", 1, "*amount is zero: 3*")]
     [InlineData("carol,-,,", "--strict", 1, "*amount is zero: 3*")]
-    [InlineData("carol,,b,", "", 1, "warning: line 3: *no amount*")]
-    [InlineData("carol,,b,", "--strict", 0, "warning: line 3: *no amount*")]
+    [InlineData("carol,,b,", "--yes", 1, "warning: line 3: *no amount*")]
+    [InlineData("carol,,b,", "", 0, "*line 3: *no amount*nothing was paid*")]
     [InlineData("carol,\"-3,20\",b,", "", 0, "line 3: -3,20 *negative*")]
     [InlineData("carol,0,50,b", "", 0, "line 3: *single amount 0,50*")]
     [InlineData("carol,2,b,x.", "--where memo=x", 1, "*left out 1 of 2 rows. By 'memo':  x.  1 row  2.00*")]
@@ -37,7 +37,7 @@ public sealed class OrdinarySheetTests : IDisposable
     }
 
     [Theory]
-    [InlineData("Cy", "bob  stone,1", "", "", "*display name of bob*bob*READY*add --yes*")]
+    [InlineData("Cy", "bob  stone,1", "", "", "*bob*READY*display name of bob*add --yes*")]
     [InlineData("Cy", "bob  stone,1", "--yes", "2|1.00|k:bob:1|", "*")]
     [InlineData("Bob St\u043ene", "Bob Stone,1", "--yes", "", "*both bob and carol*")]
     [InlineData("Bob", "Bob,1", "", "2|1.00|k:bob:1|", "*")]
@@ -69,9 +69,9 @@ public sealed class OrdinarySheetTests : IDisposable
     }
 
     [Theory]
-    [InlineData("--where week=10 --strict", 1, "*booking of 1970-01-01 (veg:bob:1) may be this row or line 2*", 1)]
-    [InlineData("--where week=10 --allow-similar", 0, "*warning: line 3*HELD (this or an equal row was booked*", 1)]
-    [InlineData("", 0, "*each other's status*2, 3*SUCCESS*PAID_BEFORE (1970-01-01)*", 2)]
+    [InlineData("--where week=10", 1, "*booking of 1970-01-01 (veg:bob:1) may be this row or line 2*", 1)]
+    [InlineData("--where week=10 --allow-similar", 1, "*HELD*held: line 3: the booking of*", 1)]
+    [InlineData("--yes", 0, "*each other's status*2, 3*SUCCESS*PAID_BEFORE (1970-01-01)*", 2)]
     public async Task A_row_that_may_have_taken_the_key_of_an_equal_one_is_not_simply_called_paid(
         string options, int exit, string message, int paid)
     {
@@ -154,7 +154,7 @@ public sealed class OrdinarySheetTests : IDisposable
                 (int exit, string output) = await _alice.PayAsync(csv, $"{options} --yes --allow-similar");
 
                 asked.UnionWith(rows.Where(row => group is null || row.Group == group));
-                exit.Should().Be(0, "seed {0}: {1}", seed, output);
+                exit.Should().Be(output.Contains("HELD") ? 1 : 0, "seed {0}: {1}", seed, output);
                 _alice.Recorded[before..].Select(each => each.Split('|')).Select(f => $"{f[0]} {f[1]} {f[3]}").Order()
                     .Should().Equal(asked.Select(row => $"{row.To} {row.Amount} {row.Memo}").Order(), $"seed {seed}");
             }

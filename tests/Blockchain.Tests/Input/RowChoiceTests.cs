@@ -55,7 +55,7 @@ public sealed class RowChoiceTests : IDisposable
     [InlineData("to,amount\nbob,1", "--sign negative", "*no row has*Not negative:  1 row  1.00*")]
     [InlineData("to,amount\nbob,1", "--sign in", "*--sign takes positive or negative*")]
     [InlineData("to,Type,amount\nbob,Transfer,1\nTotal,,2", "--where Type=Transfer", "*total is 2*")]
-    [InlineData(Statement, "--where Type=Transfer --where Type=Crad --strict", "*warning*no row has the value 'crad'*")]
+    [InlineData(Statement, "--where Type=Transfer --where Type=Crad --strict", "*no row has the value 'crad'*")]
     public async Task A_list_that_may_be_misread_pays_nothing(string csv, string options, string message)
     {
         (await _alice.PayAsync($"{csv}\n", $"{options} --key k")).Output.Should().Match(message);
@@ -79,6 +79,8 @@ public sealed class RowChoiceTests : IDisposable
     [Fact]
     public async Task The_two_signs_of_one_file_do_not_share_keys()
     {
+        _alice.Answer = "y";
+
         await _alice.PayAsync("to,amount\nbob,1\nbob,-1\n", "--key k --sign positive");
         await _alice.PayAsync("to,amount\nbob,1\nbob,-1\n", "--key k --sign negative");
 

@@ -26,33 +26,35 @@ public sealed class SignedListTests : IDisposable
         exit.Should().Be(1, output);
         (await _alice.PayAsync(incoming, "--sign + --key k")).Output.Split('\n')
             .Where(line => line.StartsWith("line ", StringComparison.Ordinal))
-            .Should().NotBeEmpty().And.AllSatisfy(error => output.Should().Contain($"warning: {error}"));
+            .Should().NotBeEmpty().And.AllSatisfy(error => output.Should().Contain(error));
         _alice.Recorded.Should().BeEmpty();
     }
 
     [Theory]
     [InlineData("bob;2,00\ncarol;-0,50\nTotal May;1,50\ncarol;3,00", 5)]
     [InlineData("bob;2,00\ncarol;-0,50\nTotal May;101,50\ncarol;3,00", 4)]
-    [InlineData("bob;2,00\ncarol;-0,50\ncarol;3,00\nTotal;104,50", 5)]
     [InlineData("Total brought forward;100,00\nbob;2,00\ncarol;-0,50\ncarol;3,00", 2)]
-    public async Task A_subtotal_or_balance_in_a_statement_stops_no_script(string rows, int line)
+    public async Task A_subtotal_or_balance_among_the_rows_of_a_statement_is_a_question(string rows, int line)
     {
         (int exit, string output) = await _alice.PayAsync($"to;amount\n{rows}\n", "--sign + --key k");
 
-        (exit, _alice.Recorded.Length).Should().Be((0, 2), output);
-        output.Should().Contain($"warning: line {line}: ");
+        (exit, _alice.Recorded.Length).Should().Be((1, 0), output);
+        output.Should().Contain($"line {line}: ");
+        (await _alice.PayAsync($"to;amount\n{rows}\n", "--sign + --key k --yes")).Exit.Should().Be(0);
+        _alice.Recorded.Should().HaveCount(2);
     }
 
     [Theory]
     [InlineData("Total;5,00")]
     [InlineData("Total;4,50")]
     [InlineData("Total;5,50")]
+    [InlineData("Total;104,50")]
     [InlineData("Total in;5,00\nTotal out;0,50")]
     [InlineData("Total in;5,00\nTotal out;-0,50\nTotal;4,50")]
-    public async Task A_total_may_count_the_outgoing_rows_or_not(string totals)
+    public async Task A_total_may_count_the_outgoing_rows_or_be_the_balance(string totals)
     {
         (int exit, string output) = await _alice.PayAsync(
-            $"to;amount\nbob;2,00\ncarol;-0,50\ncarol;3,00\n{totals}\n", "--sign + --key k --strict");
+            $"to;amount\nbob;2,00\ncarol;-0,50\ncarol;3,00\n{totals}\n", "--sign + --key k");
 
         (exit, _alice.Recorded.Length).Should().Be((0, 2), output);
     }
@@ -67,20 +69,20 @@ public sealed class SignedListTests : IDisposable
         (int exit, string output) =
             await _alice.PayAsync($"to;amount\nbob;2,00\ncarol;-0,50\n{rows}\n", "--sign + --key k");
 
-        (exit, _alice.Recorded.Length, output.Contains("If it is a payment")).Should().Be((0, 2, true), output);
+        (exit, _alice.Recorded.Length, output.Contains("If it is a payment")).Should().Be((1, 0, true), output);
     }
 
     [Fact]
-    public async Task A_returned_payment_is_a_doubt()
+    public async Task A_returned_payment_is_held_until_a_person_releases_it()
     {
         const string Csv = "to,amount\nbob,2\ncarol,3\n2,-2\n";
 
-        (await _alice.PayAsync(Csv, "--sign + --key k --strict")).Exit.Should().Be(1);
+        (await _alice.PayAsync(Csv, "--sign + --key k --yes --allow-similar")).Exit.Should().Be(1);
         _alice.Answer = "n";
         (await _alice.PayAsync(Csv, "--sign + --key k")).Output
-            .Should().Match("*warning: line 2: line 4 may be a reversal of this payment*k:bob:1*READY*pay anyway?*");
-        _alice.Recorded.Should().BeEmpty();
-        _alice.Answer = null;
+            .Should().Match("*k:bob:1*HELD*held: line 2: line 4 may be a reversal of this payment*pay anyway?*");
+        _alice.Recorded.Should().Equal("3|3.00|k:carol:1|");
+        _alice.Answer = "y";
         (await _alice.PayAsync(Csv, "--sign + --key k")).Exit.Should().Be(0);
         _alice.Recorded.Should().HaveCount(2);
     }
@@ -129,14 +131,14 @@ public sealed class SignedListTests : IDisposable
     [InlineData("Date;Name;Amount\n2026-05-03;bob;30,00\nEnd;of statement")]
     [InlineData("2026-05-01;bob;2,00;rent\n2026-05-02;carol;3,00;dues\nend;of;this;file", 3)]
     [InlineData("5 Jan 2026;bob;2.00 EUR;rent", 3)]
-    public async Task A_list_that_may_be_empty_or_have_wrong_positions_is_a_doubt(string csv, int to = 1)
+    public async Task A_list_that_may_be_empty_or_have_wrong_positions_is_a_question(string csv, int to = 1)
     {
         string options = $"--column 'to=#{to}' --column 'amount=#{to + 1}' --key k";
 
         (int exit, string output) = await _alice.PayAsync($"{csv}\n", options);
 
-        (exit, output.Contains("Check the positions")).Should().Be((0, true), output);
-        (await _alice.PayAsync($"{csv}\n", $"{options} --strict")).Exit.Should().Be(1);
+        (exit, output.Contains("Check the positions")).Should().Be((1, true), output);
+        (await _alice.PayAsync($"{csv}\n", $"{options} --yes")).Exit.Should().Be(0);
     }
 
     [Theory]

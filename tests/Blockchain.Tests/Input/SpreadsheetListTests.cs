@@ -1,4 +1,5 @@
 using System.Text;
+using Blockchain.Host.Csv;
 
 namespace Blockchain.Tests.Input;
 
@@ -51,14 +52,14 @@ public sealed class SpreadsheetListTests : IDisposable
     [InlineData("to,amount,key\nbob,1,a\ncarol,2.50,b\nTotal,3.50,\n")]
     [InlineData("to;amount;key\nbob;1;a\ncarol;2,50;b\n;;\nSumme:;3,50 €")]
     [InlineData("key,to,amount\na,bob,1\nb,carol,2.50\nGrand Total,,3.5\n")]
-    [InlineData("to,amount,key\nbob,1,a\ncarol,2.50,b\n,3.50,\n", "*line 4: this row has only an amount*")]
+    [InlineData("to,amount,key\nbob,1,a\ncarol,2.50,b\n,3.50,\n")]
     [InlineData("to,amount,key\nTOTAL,3.50,\nbob,1,a\ncarol,2.50,b\n")]
     [InlineData("to,amount,key\nbob,1,a\nSubtotal,1,\ncarol,2.50,b\nSubtotal,2.50,\nTotal,3.50,\n")]
     [InlineData("to,amount,key\nbob,1,a\nbob Total,1,\ncarol,2.50,b\ncarol Total,2.50,\nGrand Total,3.50,\n")]
     [InlineData("to,amount,key,memo\nbob,1,a,\ncarol,2.50,b,\nTotal,3.50,,March payroll\n")]
-    public async Task A_total_that_matches_is_not_paid(string csv, string output = "warning: lines read as totals*")
+    public async Task A_total_that_matches_is_not_paid(string csv)
     {
-        (await _alice.PayAsync(csv)).Output.Should().Match(output);
+        (await _alice.PayAsync(csv)).Output.Should().Match("note: lines read as totals*");
         _alice.Recorded.Should().Equal("2|1.00|a|", "3|2.50|b|");
     }
 
@@ -69,57 +70,71 @@ public sealed class SpreadsheetListTests : IDisposable
         (await _alice.PayFixtureAsync(file)).Output.Should().Match(message);
 
     [Theory]
-    [InlineData("memo-two-lines.csv", "warning: line 2: *space*", "2|1.00|nl-1|eggs and milk")]
-    [InlineData("windows-1252.csv", "warning: line 2: *Windows-1252*", "2|2.50|w-3|März")]
-    public async Task A_sample_is_paid_with_a_warning(string file, string warning, string transfer)
+    [InlineData("memo-two-lines.csv", "", "note: line 2: *space*", "2|1.00|nl-1|eggs and milk")]
+    [InlineData("windows-1252.csv", "--encoding windows-1252", "line*", "2|2.50|w-3|März")]
+    public async Task A_sample_is_paid(string file, string options, string output, string transfer)
     {
-        (await _alice.PayFixtureAsync(file)).Output.Should().Match(warning);
+        (await _alice.PayFixtureAsync(file, options)).Output.Should().Match(output);
         _alice.Recorded.Should().Equal(transfer);
     }
 
     [Theory]
+    [InlineData("windows-1250")]
+    [InlineData("iso-8859-2")]
+    [InlineData("utf-16")]
+    public async Task Another_encoding_is_read_only_if_it_is_named(string name)
+    {
+        byte[] list = ListText.FindEncoding(name)!.GetBytes("to,amount,key,memo\nbob,1,ś,składka\n");
+
+        ShouldRefuse(await _alice.PayAsync(list), "*line ? is not UTF-8*'CSV UTF-8'*--encoding*");
+        (await _alice.PayAsync(list, "--encoding klingon")).Exit.Should().Be(2);
+        await _alice.PayAsync(list, $"--encoding {name}");
+
+        _alice.Recorded.Should().Equal("2|1.00|ś|składka");
+    }
+
+    [Theory]
     [InlineData("key,to,amount,memo\na,bob,1.25,May\nb,carol,1", true)]
-    [InlineData("key,to,amount\na,bob,1.25\nb,carol,1.", true, 1)]
+    [InlineData("key,to,amount\na,bob,1.25\nb,carol,1.", true)]
     [InlineData("key,to,amount\na,bob,1.25\nb,carol,1.2", true)]
     [InlineData("to,amount,key\nbob,1,inv-15\nbob,1,inv-16\nbob,1,inv-2", true)]
     [InlineData("key,to,amount,memo\na,bob,1.25,May\nb,carol,1\n", false)]
     [InlineData("key,to,amount,memo\na,bob,1.25\nb,carol,1.50", false)]
     [InlineData("key,to,amount\na,bob,1.25\nb,carol,1.50", false)]
     [InlineData("key,to,amount\na,bob,2\nb,carol,1", false)]
-    public async Task A_last_row_is_doubtful_if_it_alone_looks_cut_off(string csv, bool isDoubtful, int exit = 0)
+    public async Task A_list_is_refused_if_its_last_row_alone_looks_cut_off(string csv, bool isCut)
     {
         (int Exit, string Output) result = await _alice.PayAsync(csv);
 
-        (result.Exit, result.Output.Contains("cut off")).Should().Be((exit, isDoubtful));
+        (result.Exit, result.Output.Contains("cut off")).Should().Be((isCut ? 1 : 0, isCut));
     }
 
     [Theory]
-    [InlineData("bob,1,M\u00e4rz,x\n", "*line 2: *key*UTF-8*")]
-    [InlineData("bob,1,a,M\u00c3\u00a4rz\nbob,1,b,M\u00e4rz\n", "*not UTF-8*line 3*")]
+    [InlineData("bob,1,M\u00e4rz,x\n", "*line 2 is not UTF-8*")]
+    [InlineData("bob,1,a,M\u00c3\u00a4rz\nbob,1,b,M\u00e4rz\n", "*line 3 is not UTF-8*")]
     [InlineData("bob,1,a,\u00cf\u00f0\u00e8\u00e2\u00e5\u00f2\n", "*not UTF-8*")]
     [InlineData("bob,1,a,M\u0081ller\n", "*not UTF-8*")]
-    public async Task Bytes_that_Windows_1252_could_misread_are_refused(string rows, string message) =>
+    public async Task Bytes_that_are_not_UTF_8_are_refused(string rows, string message) =>
         ShouldRefuse(await _alice.PayAsync(Encoding.Latin1.GetBytes($"to,amount,key,memo\n{rows}")), message);
 
     [Theory]
-    [InlineData("memo-two-lines.csv", 1)]
+    [InlineData("memo-two-lines.csv", 0)]
     [InlineData("windows-1252.csv", 1)]
     [InlineData("decimal-comma-no-memo.csv", 1)]
     [InlineData("empty-columns.csv", 0)]
-    public async Task Strict_refuses_exactly_the_doubtful_lists(string file, int exit)
+    public async Task Strict_never_asks_and_a_dry_run_predicts_its_exit_code(string file, int exit)
     {
         _alice.Answer = "y";
 
-        (await _alice.PayFixtureAsync(file, "--strict --yes")).Exit.Should().Be(2);
         (await _alice.PayFixtureAsync(file, "--strict --dry-run")).Exit.Should().Be(exit);
         (await _alice.PayFixtureAsync(file, "--strict")).Exit.Should().Be(exit);
         _alice.Recorded.Should().HaveCount(1 - exit);
     }
 
     [Theory]
-    [InlineData("key,to,amount,memo\na,bob,1.25,May\nb,carol,1", "warning: line 3: *cut off*")]
-    [InlineData("key,to,amount\na,bob,1.25\nb,carol,1\n,,2.25\n", "*warning: line 4: *only an amount*")]
-    public async Task A_list_that_may_be_incomplete_stays_doubtful_when_its_last_row_is_paid(string csv, string warning)
+    [InlineData("key,to,amount,memo\na,bob,1.25,May\nb,carol,1", "*line 3: *cut off*")]
+    [InlineData("key,to,amount\na,bob,1.25\n,,1.25\nb,carol,1\n,,1\n", "*line 3: *only an amount*")]
+    public async Task An_incomplete_list_is_refused_even_when_its_last_row_is_paid(string csv, string warning)
     {
         await _alice.RunAsync("t carol 1 --key b");
 

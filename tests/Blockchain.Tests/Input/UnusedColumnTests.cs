@@ -17,12 +17,12 @@ public sealed class UnusedColumnTests
     [InlineData("x", "Euro|US Dollar", "CCC")]
     [InlineData("Currency code", "RUB|TRY", "CCC")]
     [InlineData("currency", "hours|points", "CCC")]
-    [InlineData("currency", "USD|$|", "RRR")]
-    [InlineData("x", "cup|pen", "RRR")]
+    [InlineData("currency", "USD|$|", "RCR")]
+    [InlineData("x", "cup|pen", "RCR")]
     [InlineData("x", "dollars|Cents", "CCC")]
     [InlineData("unit", "pence|pence", "CCC")]
     [InlineData("x", "pence|pence", "CCC")]
-    [InlineData("x", "cents|seeds|tools", "RRR")]
+    [InlineData("x", "cents|seeds|tools", "RCR")]
     [InlineData("status", "failed|pending", "RCR")]
     [InlineData("status", "failed|", "RCR")]
     [InlineData("status", "failed|sent", "CCR")]
@@ -38,47 +38,47 @@ public sealed class UnusedColumnTests
     [InlineData("x", "DR|CR", "RCC")]
     [InlineData("x", "in|out", "RCC")]
     [InlineData("x", "+|-", "RCC")]
-    [InlineData("initials", "DR|CR|AB", "RRR")]
+    [InlineData("initials", "DR|CR|AB", "RCR")]
     [InlineData("x", "-1.00|2.00", "CCC")]
     [InlineData("x", "-7.00|3.00", "RRR")]
-    [InlineData("grade", "D|C", "RRR")]
-    [InlineData("type", "A|C|D", "RRR")]
+    [InlineData("grade", "D|C", "RCR")]
+    [InlineData("type", "A|C|D", "RCR")]
     [InlineData("title", "Dr|Dr", "---")]
     [InlineData("Dr/Cr", "Dr|Dr", "-CC")]
     [InlineData("type", "Debit|Debit", "-CC")]
     [InlineData("card type", "debit|debit", "-RR")]
-    [InlineData("type", "Cash|Debit", "RRR")]
+    [InlineData("type", "Cash|Debit", "RCR")]
     [InlineData("type", "Transfer|Withdrawal", "RCC")]
-    [InlineData("Cash or Check", "Cash|Check", "RRR")]
-    [InlineData("Receipt Y/N", "Y|N", "RRR")]
-    [InlineData("Junior/Senior", "Junior|Senior", "RRR")]
+    [InlineData("Cash or Check", "Cash|Check", "RCR")]
+    [InlineData("Receipt Y/N", "Y|N", "RCR")]
+    [InlineData("Junior/Senior", "Junior|Senior", "RCR")]
     [InlineData("sign-up form", "sent|sent", "---")]
     [InlineData("Member's credit", "sent|sent", "---")]
-    [InlineData("direction", "N|S", "RRR")]
+    [InlineData("direction", "N|S", "RCR")]
     [InlineData("direction", "out|out", "-CC")]
     [InlineData("D/K", "D|K", "RCC")]
     [InlineData("Soll/Haben-Kennzeichen", "S|H", "CCC")]
-    [InlineData("Debit/Credit flag", "D|D", "-RR")]
+    [InlineData("Debit/Credit flag", "D|D", "-CC")]
     [InlineData("Balance type", "Debit|Debit", "-CC")]
-    [InlineData("Af Bij", "Af|Af", "-RR")]
-    [InlineData("Debet of kredit", "Debet|Kredit", "RCR")]
-    [InlineData("member status", "new|returned", "RRR")]
-    [InlineData("member status", "active|canceled", "RRR")]
-    [InlineData("member status", "p|q|r|t|void", "RR-")]
-    [InlineData("status", "active|pending", "RRR")]
+    [InlineData("Af Bij", "Af|Af", "-CC")]
+    [InlineData("Debet of kredit", "Debet|Kredit", "RCC")]
+    [InlineData("member status", "new|returned", "CCR")]
+    [InlineData("member status", "active|canceled", "CCR")]
+    [InlineData("member status", "p|q|r|t|void", "CC-")]
+    [InlineData("status", "active|pending", "RCR")]
     [InlineData("Payment_Status", "Completed|Denied", "CCR")]
-    [InlineData("pack unit", "box|each|hundred", "RRR")]
+    [InlineData("pack unit", "box|each|hundred", "RCR")]
     [InlineData("x", "Credit|Credit", "---")]
-    [InlineData("Payment type", "Cash|Debit", "RRR")]
-    [InlineData("Af Bij", "Af|Bij", "RCR")]
+    [InlineData("Payment type", "Cash|Debit", "RCR")]
+    [InlineData("Af Bij", "Af|Bij", "RCC")]
     [InlineData("Af Bij", "Bij|Bij", "---")]
     [InlineData("status", "Completed|Denied", "CCR")]
     [InlineData("status", "failed|failed", "-C-")]
     [InlineData("status", "paid|pending", "RCR")]
-    [InlineData("status", "active|honorary", "RRR")]
-    [InlineData("x", "p|q|r|t", "RRR")]
+    [InlineData("status", "active|honorary", "RCR")]
+    [InlineData("x", "p|q|r|t", "RCR")]
     [InlineData("x", "p|q|r|t|u", "---")]
-    public void A_conflict_needs_clear_evidence(string heading, string values, string expected)
+    public void A_conflict_needs_evidence_or_a_possible_direction(string heading, string values, string expected)
     {
         string rows = string.Concat(values.Split('|').Select((value, i) => $"m{i};{i + 1};k{i};{value}\n"));
         byte[] amounts = Encoding.UTF8.GetBytes($"to;amount;key;{heading}\n{rows}");
@@ -120,19 +120,17 @@ public sealed class UnusedColumnTests
             ListLayout.Payments).Columns.Conflicts.Should().HaveCount(conflicts);
 
     [Theory]
-    [InlineData(null, "--strict", 3)]
-    [InlineData("n", "", 0)]
-    [InlineData("y", "", 3)]
-    [InlineData("n", "--yes", 3)]
-    public async Task A_remark_asks_a_person_and_never_stops_a_script(string? answer, string options, int paid)
+    [InlineData(null)]
+    [InlineData("n")]
+    public async Task A_remark_stops_neither_a_script_nor_a_person(string? answer)
     {
         using InMemoryPayer alice = new() { Answer = answer };
 
-        (await alice.PayAsync(Teams, options)).Output.Should().Contain(
+        (await alice.PayAsync(Teams)).Output.Should().Contain(
             "column 'Af Bij' is not used:  Bij  2 rows  4.00;  Af  1 row  2.00\n"
                 + "to keep only some rows: --where 'Af Bij=Bij' or --where 'Af Bij=Af'; "
                 + "to use all: --ignore 'Af Bij'\n");
-        alice.Recorded.Should().HaveCount(paid);
+        alice.Recorded.Should().HaveCount(3);
     }
 
     [Theory]

@@ -181,15 +181,16 @@ public sealed class GuardianTests
     }
 
     [Fact]
-    public async Task Closing_a_guardian_says_who_can_no_longer_recover()
+    public async Task Closing_a_guardian_whom_an_account_needs_is_a_question()
     {
         await using Club club = await Club.StartAsync("ann", "ben", "cem");
         await club.RunAsync("ann", "guardians 2 ben cem");
         await club.RunAsync("ben", "guardians 1 ann cem");
         await club.RunAsync("cem", "withdraw 10");
 
-        (await club.Site.AdminAsync("close", "cem")).Lines.Skip(1)
-            .Should().Equal("warning: ann now has too few guardians to recover");
+        await club.Site.Awaiting(site => site.AdminAsync("close", "cem")).Should().ThrowAsync<ApiException>()
+            .WithMessage("*not closed*--yes*ann would have too few guardians to recover");
+        await club.Site.AdminAsync("close", "cem", "--yes");
         await club.Site.Awaiting(site => KeyRecovery.StartAsync(site.PathOf("new"), "ann", site.Invitation, default))
             .Should().ThrowAsync<CliException>().WithMessage("*too few guardians*");
     }
@@ -202,7 +203,7 @@ public sealed class GuardianTests
         string approve = $"approve key ann {(await RecoverAsync("laptop")).PublicKey}";
         await RecoverAsync("phone");
         await club.RunAsync("cem", $"{approve}; withdraw 10");
-        await club.Site.AdminAsync("close", "cem");
+        await club.Site.AdminAsync("close", "cem", "--yes");
 
         (await RecoverAsync("laptop")).Approvers.Should().Equal("cem");
         await FluentActions.Awaiting(() => RecoverAsync("phone"))

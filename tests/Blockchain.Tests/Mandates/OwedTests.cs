@@ -100,12 +100,12 @@ public sealed class OwedTests
     }
 
     [Fact]
-    public async Task Installments_hold_a_row_once_they_add_up_to_it()
+    public async Task Installments_mark_a_row_once_they_add_up_to_it()
     {
         await using Club club = await StartAsync();
         await club.RunAsync("club", List(club, "ann,4,jan,\nann,5,feb,"), exit: 1);
         await club.RunAsync("ann", "t club 1; allow club 50");
-        (await club.RunAsync("club", "collect --owed --dry-run")).Should().Contain("ann has sent you 1.00 since");
+        (await club.RunAsync("club", "collect --owed --dry-run", exit: 1)).Should().Contain("1.00 in all");
 
         await club.RunAsync("ann", "t club 3");
         (await OwedAsync(club)).Should().Be("jan 4.00 held, feb 5.00");
@@ -114,13 +114,13 @@ public sealed class OwedTests
     }
 
     [Theory]
-    [InlineData("t club 5", "collect ann 3 --key a", 0)]
-    [InlineData("t club 1", "collect ann 3 --key a", 0)]
-    [InlineData("t club 2; t club 3", "collect ann 3 --key a", 1)]
-    [InlineData("t club 1; t club 2; t club 1", "collect ann 3 --key a", 1)]
-    [InlineData("t club 3", "collect ann 2 --key a", 1)]
-    [InlineData("t club 2", "collect ann 2 --key a", 1)]
-    public async Task A_single_retry_is_held_only_by_exactly_its_amount(string sent, string retry, int exit)
+    [InlineData("t club 5", "collect ann 3 --key a --allow-similar", 0)]
+    [InlineData("t club 1", "collect ann 3 --key a", 1)]
+    [InlineData("t club 2; t club 3", "collect ann 3 --key a --allow-similar", 1)]
+    [InlineData("t club 1; t club 2; t club 1", "collect ann 3 --key a --allow-similar", 1)]
+    [InlineData("t club 3", "collect ann 2 --key a --allow-similar", 1)]
+    [InlineData("t club 2", "collect ann 2 --key a --allow-similar", 1)]
+    public async Task No_option_releases_a_single_retry_whose_amount_was_sent(string sent, string retry, int exit)
     {
         await using Club club = await StartAsync();
         await club.RunAsync("club", "collect ann 3 --key a", exit: 1);
@@ -131,7 +131,7 @@ public sealed class OwedTests
     }
 
     [Fact]
-    public async Task A_partly_paid_row_is_a_warning_that_strict_turns_into_a_hold()
+    public async Task A_partly_paid_row_is_held_until_a_person_releases_it()
     {
         await using Club club = await StartAsync();
         string list = List(club, "ann,3,a,\nben,4,b,");
@@ -139,13 +139,26 @@ public sealed class OwedTests
         await club.RunAsync("ann", "t club 2; allow club 50");
         await club.RunAsync("ben", "allow club 50");
 
-        (await club.RunAsync("club", "collect --owed --dry-run")).Should().Match("warning: *partly paid*2.00*");
+        (await club.RunAsync("club", "collect --owed --dry-run", exit: 1)).Should().Match("*held: line 1*2.00*");
         (await club.RunAsync("club", "collect --owed", exit: 1, answer: "n")).Should().Contain("not confirmed");
-        (await club.RunAsync("club", $"{list} --strict", exit: 1)).Should().ContainAll("1 HELD", "1 SUCCESS");
-        (await club.RunAsync("club", "collect --owed --strict", exit: 1)).Should().Match("*HELD*2.00 in all*");
+        (await club.RunAsync("club", $"{list} --yes", exit: 1)).Should().ContainAll("1 HELD", "1 SUCCESS");
+        (await club.RunAsync("club", "collect --owed", exit: 1)).Should().Match("*HELD*2.00 in all*");
         (await club.Site.BalancesAsync()).Should().Be("club 16.00, ann 8.00, ben 6.00");
         await club.RunAsync("club", "collect --owed", answer: "y");
         (await club.Site.BalancesAsync()).Should().Be("club 19.00, ann 5.00, ben 6.00");
+    }
+
+    [Fact]
+    public async Task A_list_over_HTTP_holds_a_partly_paid_row()
+    {
+        await using Club club = await StartAsync();
+        await club.RunAsync("club", List(club, "ann,3,a,"), exit: 1);
+        await club.RunAsync("ann", "t club 2; allow club 50");
+
+        (await club.Api("club").CollectListAsync(new([new("ann", "3", Key: "a"), new("ben", "1", Key: "b")])))
+            .Transfers.Select(each => each.Status).Should().Equal("HELD", "SUCCESS");
+
+        (await club.Site.BalancesAsync()).Should().Be("club 13.00, ann 8.00, ben 9.00");
     }
 
     [Fact]
@@ -230,7 +243,7 @@ public sealed class OwedTests
         await club.RunAsync("ann", "allow club 50");
 
         (await club.RunAsync("club", "collect ann 2 --key dues-1; collect --owed", exit: 1))
-            .Should().ContainAll("resembles that of the unpaid row 'Dues-1'", "HELD it seems to repeat the row");
+            .Should().ContainAll("resembles that of the unpaid row 'Dues-1'", "held: line 1: it seems to repeat the row");
         (await club.RunAsync("club", List(club, "ben,1,7", "to,amount,key", "pay")))
             .Should().Contain("replaces the unpaid 30.00 from ann");
         (await club.RunAsync("club", "allow ann 0 --key Dues-1")).Should().Contain("replaces the unpaid 2.00");
@@ -258,8 +271,8 @@ public sealed class OwedTests
         (await club.RunAsync("club", List(club, "ann,4,a1,\nben,2,b1,"), exit: 1))
             .Should().Contain("PAID_BEFORE (0.50 refunded)");
         await club.RunAsync("ann", "withdraw 10");
-        string.Join('\n', (await club.Site.AdminAsync("close", "ann")).Lines)
-            .Should().Contain("warning: club could not collect 4.00 from ann");
+        await club.Site.Awaiting(site => site.AdminAsync("close", "ann")).Should().ThrowAsync<Host.Http.ApiException>()
+            .WithMessage("*not closed*club could not collect 4.00 from ann*");
     }
 
     [Fact]

@@ -75,7 +75,8 @@ public sealed class ExactlyOnceTests
 
             // A download has whole days, and each day has two entries.
             GeneratedList first = GeneratedList.Of(random, entries[..2], Hazard.None, enterByHand is not null);
-            bool mayOverlap = hazard is not (Hazard.Returned or Hazard.Canceled or Hazard.UnsignedDebit);
+            bool mayOverlap =
+                hazard is not (Hazard.Returned or Hazard.Canceled or Hazard.UnsignedDebit or Hazard.BlankAmount);
             int from = mayOverlap ? 2 * random.Next(2) : 2;
             GeneratedList second = GeneratedList.Of(random, entries[from..], hazard, enterByHand is not null);
             int before = (await read()).Length;
@@ -95,7 +96,10 @@ public sealed class ExactlyOnceTests
     }
 
     private static string[] Describe(LedgerState ledger, IEnumerable<Transfer> transfers) =>
-        [.. transfers.Select(each => $"{ledger.Find(each.To == 1 ? each.From : each.To)!.Name} {each.Amount} {each.Memo}")];
+    [
+        .. from each in transfers
+           select $"{ledger.Find(each.To == 1 ? each.From : each.To)!.Name} {each.Amount} {each.Memo}",
+    ];
 
     private static async Task<bool> UnlessRefusedAsync(Func<Task<bool>> run)
     {
@@ -165,7 +169,8 @@ public sealed class ExactlyOnceTests
     {
         await File.WriteAllBytesAsync(club.Site.PathOf("list.csv"), list.Bytes);
         string columns = string.Concat(ColumnsOf(command, list).Select(column => $" --column '{column}'"));
-        return (await club.TryAsync("club", $"{command} '{club.Site.PathOf("list.csv")}' --sign +{columns}")).Exit == 0;
+        string sign = list.HasDebits ? " --sign +" : "";
+        return (await club.TryAsync("club", $"{command} '{club.Site.PathOf("list.csv")}'{sign}{columns}")).Exit == 0;
     }
 
     private static Task<bool> RunOnPageAsync(Club club, string command, GeneratedList list) => UnlessRefusedAsync(
@@ -176,7 +181,8 @@ public sealed class ExactlyOnceTests
     {
         string[] query =
         [
-            "collect", $"{command == "collect"}", "allowSimilar", "false", "sign", "positive", .. more,
+            "collect", $"{command == "collect"}", "allowSimilar", "false", .. more,
+            .. list.HasDebits ? ["sign", "positive"] : (string[])[],
             .. ColumnsOf(command, list).SelectMany(column => new[] { "column", column }),
         ];
         TabRequest request = new(query, [], list.Bytes);

@@ -30,6 +30,8 @@ internal sealed record Entry(string Account, decimal Amount, DateOnly Date, stri
 /// <param name="Columns">The choices of a job that was set up for an ordinary file.</param>
 internal sealed record GeneratedList(byte[] Bytes, string[] Columns, Entry[] Intended)
 {
+    public bool HasDebits { get; private init; }
+
     /// <summary>Two entries for each day, which may be equal. No other entries share an amount.</summary>
     public static Entry[] Entries(Random random, int seed) =>
     [
@@ -64,6 +66,9 @@ internal sealed record GeneratedList(byte[] Bytes, string[] Columns, Entry[] Int
                 break;
             case Hazard.BlankAmount:
                 rows[odd + 1][2] = "";
+
+                // A download is read with --sign, which leaves out the rows whose amounts are in a column of debits.
+                intended.RemoveRange(odd, isDownload ? 1 : 0);
                 break;
             case Hazard.Canceled or Hazard.UnsignedDebit:
                 string[] words = hazard == Hazard.Canceled ? ["canceled", "done"] : ["Obciążenie", "Uznanie"];
@@ -72,14 +77,20 @@ internal sealed record GeneratedList(byte[] Bytes, string[] Columns, Entry[] Int
                 break;
         }
 
-        return new(Save(random, rows, hazard, entries.Sum(each => each.Amount)), columns, [.. intended]);
+        return new(Save(random, rows, hazard, entries.Sum(each => each.Amount)), columns, [.. intended])
+        {
+            HasDebits = hazard == Hazard.Returned,
+        };
 
         List<string> CellsOf(Entry entry) =>
             [isDownload ? $"{entry.Date:O}" : entry.Key, entry.Account, entry.Figure, entry.Memo];
 
         void Insert(int column, string heading, Func<int, string> cell)
         {
-            rows.Index().ToList().ForEach(row => row.Item.Insert(column, row.Index == 0 ? heading : cell(row.Index - 1)));
+            foreach ((int index, List<string> row) in rows.Index())
+            {
+                row.Insert(column, index == 0 ? heading : cell(index - 1));
+            }
         }
     }
 

@@ -34,7 +34,7 @@ public sealed class DownloadTests
         Desk.StatesOf(await desk.CheckAsync(confirmed)).Should().Equal("ann DEPOSITED_BEFORE", "bob DEPOSITED_BEFORE");
         (await desk.CheckAsync(stale)).IsBooked.Should().BeFalse("a second tab has reviewed it before May was booked");
         Desk.StatesOf(await desk.BookAsync(Desk.Download(June) with { Columns = null }))
-            .Should().Equal("bob HELD", "ann SUCCESS");
+            .Should().Equal("bob DEPOSITED_BEFORE", "ann SUCCESS");
         (await desk.Site.BalancesAsync()).Should().Be("club 0.00, ann 60.00, bob 45.00");
     }
 
@@ -74,7 +74,8 @@ public sealed class DownloadTests
         DownloadAnswer next = await desk.BookAsync(Desk.Download($"{Headings}2026-05-01,A1,1.00\n{savedAgain}"));
 
         Desk.StatesOf(booked).Should().Equal("ann SUCCESS", "bob SUCCESS", "DECLINED", "bob HELD");
-        Desk.StatesOf(next).Should().Equal("ann SUCCESS", "ann HELD", "bob HELD", "DECLINED", "bob HELD");
+        Desk.StatesOf(next).Should().Equal(
+            "ann SUCCESS", "ann DEPOSITED_BEFORE", "bob DEPOSITED_BEFORE", "DECLINED", "bob HELD");
     }
 
     [Slow]
@@ -170,14 +171,14 @@ public sealed class DownloadTests
 
     [Slow]
     [Fact]
-    public async Task An_unused_column_that_may_mean_money_out_needs_a_confirmation()
+    public async Task An_unused_column_that_may_mean_money_out_needs_an_answer()
     {
         await using Desk desk = await Desk.StartAsync();
 
         DownloadAnswer answer =
             await desk.CheckAsync(Desk.Download("Date,IBAN,Amount,Af Bij\n2026-05-03,B1,40.00,Af\n", Payers));
 
-        answer.Review!.Findings.Warnings.Should().ContainSingle().Which.Text.Should().Contain("Af Bij");
+        answer.Review!.Findings.Conflicts.Should().ContainSingle().Which.Should().Contain("Af Bij");
     }
 
     [Slow]
@@ -336,10 +337,11 @@ public sealed class DownloadTests
 
         DownloadAnswer page = await desk.CheckAsync(Desk.Download(csv, ("ann", "ann"), ("bob", "bob")));
         DepositListDto command = await desk.Site.RunListAsync<DepositListDto>(
-            "deposit", csv, "--column", "to=IBAN", "--sign", "positive", "--key", "k", "--strict", "--dry-run");
+            "deposit", csv, "--column", "to=IBAN", "--sign", "positive", "--key", "k", "--dry-run");
 
         page.Review!.Rows.Select(row => row.Deposit).OfType<DepositRowDto>().Should().NotBeEmpty()
-            .And.BeEquivalentTo(command.Rows, rows => rows.Excluding(row => row.Key).WithStrictOrdering());
+            .And.BeEquivalentTo(
+                command.Rows, rows => rows.Excluding(row => row.Key).Excluding(row => row.Reason).WithStrictOrdering());
         page.Digest.Should().NotBeNull();
         page.Review.Findings.Warnings.Select(each => $"line {each.Line}: {each.Text}").Should().Equal(command.Warnings);
     }

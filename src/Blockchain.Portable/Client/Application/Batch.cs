@@ -99,6 +99,9 @@ internal sealed record BatchItem(int Line, TransferOrder Order, Transfer Transfe
     /// <summary>Whether it is held only because the order <see cref="BatchOrder.IsStrict"/>.</summary>
     public bool AwaitsAnswer { get; init; }
 
+    /// <summary>Whether it is held because its payer has sent money since it failed.</summary>
+    public bool MayBePaidByHand { get; init; }
+
     /// <summary>Whether it is submitted although it will abort, so that the chain records its first failure.</summary>
     public bool RecordsFailure { get; init; }
 

@@ -135,7 +135,8 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
         if (FindRowHold(item.Transfer, order) is { } cause)
         {
             bool isPartial = FindRowHold(item.Transfer, order with { IsStrict = false }) is null;
-            return item with { Status = BatchStatus.Held, Refusal = cause, AwaitsAnswer = isPartial };
+            item = item with { Status = BatchStatus.Held, Refusal = cause };
+            return item with { MayBePaidByHand = true, AwaitsAnswer = isPartial };
         }
 
         if (FindLookalike(item.Transfer, order.Lookalikes) is { } key)

@@ -34,7 +34,11 @@ internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<
     private static TransferList Of(AmountList list)
     {
         Dictionary<int, string> returned = list.Returned.ToDictionary(hold => hold.Line, hold => hold.Text);
-        return new([.. list.Rows.Select(ToBatchRow)], list.Notes) { Questions = list.Questions, Columns = list.Columns };
+        return new([.. list.Rows.Select(ToBatchRow)], list.Notes)
+        {
+            Questions = list.Questions,
+            Columns = list.Columns,
+        };
 
         BatchRow ToBatchRow(ListRow row) => new(
             row.Line, row.Entry is { } cells ? new(cells.Party, cells.Amount, cells.Memo, cells.Key) : null, row.Error,

@@ -17,9 +17,6 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
     private const int LongList = 1_000;
     private const string Remedy = "Correct it, or add --yes if it is right as it is read.";
 
-    // After a longer plan, the questions above it are repeated.
-    private const int RowsOnScreen = 15;
-
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "pay", [], "FILE.csv [--atomic] [--dry-run] [--strict] [--yes] [--allow-similar]",
         "pay a list of transfers", OrderSyntax.MemoOptions, Read,
@@ -85,6 +82,11 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
         BatchResult result = await op.Batches.RunAsync(OrderOf(pay, list), wait, cancellation);
         BatchPlan plan = result.Plan;
         string nothing = plan.Items.Any(item => item.IsReplay) ? "nothing new was paid." : "nothing was paid.";
+        if (!result.IsUnconfirmed && pay.Attendance != Attendance.Confirmed)
+        {
+            Tell(Warnings(pay, plan));
+        }
+
         if (result.FaultOf(pay.File) is { } fault)
         {
             return Refuse([.. fault.Rows, $"{fault.Summary}: {nothing}"]);
@@ -98,11 +100,13 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
         if (result.IsUnconfirmed)
         {
             Tell(ListReport.Render(plan, [], wording, pay).Lines);
-            Tell(plan.Items.Count > RowsOnScreen ? QuestionsOf(pay, plan).Select(line => $"warning: {line}") : []);
-            Tell([Summary(plan), .. ListReport.DescribeAnswer(plan, ActionOf(pay))]);
-            return ActionOf(pay) == QuestionAction.Ask
-                ? Confirmation.Needed($"{pay.File} was not confirmed; {nothing}")
-                : Refuse([.. QuestionsOf(pay, plan), $"{pay.File} is ambiguous: {nothing} {Remedy}"]);
+            if (ActionOf(pay) == QuestionAction.Stop)
+            {
+                return Refuse([.. QuestionsOf(pay, plan), $"{pay.File} is ambiguous: {nothing} {Remedy}"]);
+            }
+
+            Tell([.. Warnings(pay, plan), Summary(plan), .. ListReport.DescribeAnswer(plan, QuestionAction.Ask)]);
+            return Confirmation.Needed($"{pay.File} was not confirmed; {nothing}");
         }
 
         if (result.IsPending)
@@ -127,7 +131,11 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
     private static IEnumerable<string> QuestionsOf(Command.Pay pay, BatchPlan plan) =>
         plan.Questions.Lines.Append(pay.Doubt).OfType<string>();
 
-    private static IEnumerable<string> NotesOf(TransferList list, BatchPlan plan) => list.Notes.Concat(plan.Notes.Lines);
+    private static IEnumerable<string> Warnings(Command.Pay pay, BatchPlan plan) =>
+        QuestionsOf(pay, plan).Select(question => $"warning: {question}");
+
+    private static IEnumerable<string> NotesOf(TransferList list, BatchPlan plan) =>
+        list.Notes.Concat(plan.Notes.Lines);
 
     private BatchOrder OrderOf(Command.Pay pay, TransferList list) => new(list.Rows)
     {
@@ -146,7 +154,6 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
             if (pay.Attendance != Attendance.Confirmed)
             {
                 Tell([.. NotesOf(list, plan).Select(note => $"note: {note}"), .. list.Columns.RemarkLines]);
-                Tell(QuestionsOf(pay, plan).Select(question => $"warning: {question}"));
             }
         },
         Paying = plan =>

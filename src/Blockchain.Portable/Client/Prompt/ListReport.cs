@@ -40,11 +40,16 @@ internal static class ListReport
         IEnumerable<string> owing = plan.Owing
             .Select(owed => $"{wording.Account(owed.Key)} still owes {BatchPlan.Total(owed)}: "
                 + string.Join("; ", owed.Select(item => OwedText.Explain(item.Reason!)).Distinct()));
-        bool hasHolds = pay.IsCollection && items.Any(item => item is { Status: BatchStatus.Held, IsReplay: false });
-        owing = hasHolds ? owing.Append(OwedText.HoldAdvice) : owing;
+        BatchItem[] held = [.. items.Where(item => item.Status == BatchStatus.Held)];
+        string[] below =
+        [
+            .. owing,
+            .. Findings.Of(held.Select(item => (item.Line, item.Reason!))).Lines.Select(line => $"held: {line}"),
+            .. held.Any(item => item.MayBePaidByHand) ? [OwedText.HoldAdvice] : (string[])[],
+        ];
         return new Reply(
             failed ? ExitCode.Failed : ExitCode.Done,
-            rows.Length == 0 ? ["no payments"] : [.. table.Lines(), $"{total} in all: {counts}", .. owing],
+            rows.Length == 0 ? ["no payments"] : [.. table.Lines(), $"{total} in all: {counts}", .. below],
             new PaymentsAnswer(pay.IsCollection ? "collect" : "pay", pay.DryRun, rows, total)
             {
                 Warnings = warnings,
@@ -64,7 +69,8 @@ internal static class ListReport
             : [];
 
     private static string StatusOf(PaymentLine row) =>
-        $"{row.Status} {row.Reason}".TrimEnd() + (row.Note is null ? string.Empty : $" ({row.Note})");
+        $"{row.Status} {(row.Status == NameOf(BatchStatus.Held) ? null : row.Reason)}".TrimEnd()
+            + (row.Note is null ? string.Empty : $" ({row.Note})");
 
     private static string NameOf(BatchStatus status) => status switch
     {

@@ -106,7 +106,8 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
             result.Plan, notes, await op.Session.NamesAsync(), new(Option, command.DryRun) { IsCollection = true });
         if (result.IsUnconfirmed)
         {
-            Array.ForEach([.. reply.Lines, .. ListReport.DescribeAnswer(result.Plan, action)], line => notice?.Invoke(line));
+            string[] lines = [.. reply.Lines, .. ListReport.DescribeAnswer(result.Plan, action)];
+            Array.ForEach(lines, line => notice?.Invoke(line));
             return Confirmation.Needed("the retry was not confirmed; nothing was collected.");
         }
 

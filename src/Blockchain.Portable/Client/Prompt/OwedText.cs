@@ -52,7 +52,7 @@ internal static class OwedText
 
         decimal total = rows.Sum(row => decimal.Parse(row.Amount, CultureInfo.InvariantCulture));
         IEnumerable<string> lines = table.Lines().Append(
-            FormattableString.Invariant($"{total:0.00} was not collected. 'collect --owed --strict' tries again."));
+            FormattableString.Invariant($"{total:0.00} was not collected. 'collect --owed' tries again."));
         return rows.Any(row => row.Sent is not null) ? lines.Append(HoldAdvice) : lines;
     }
 
