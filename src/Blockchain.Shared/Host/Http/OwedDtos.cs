@@ -56,10 +56,10 @@ public sealed record OwedRow(
 /// <param name="Row">Its idempotency key.</param>
 public sealed record OwedRequest(string? Row = null, bool DryRun = false)
 {
-    /// <summary>Whether a retry holds every row whose payer has sent anything since it failed. It is omitted when
-    /// false, because a client before 0.7.0 refuses it.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool Strict { get; init; }
+    /// <summary>Whether a retry holds every row whose payer has sent anything since it failed. If omitted, it
+    /// is true unless <c>row</c> names the collection.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Strict { get; init; }
 }
 
 /// <summary>An allowance that is running low.</summary>

@@ -83,7 +83,10 @@ internal sealed class RecordEndpoints(NodeService service)
         }
 
         record = record.WithSignature(Ed25519.Platform.Sign(seed, record.SignedBytes(service.GenesisHash)));
-        return NodeProblems.Answer(await service.SubmitAsync(record, cancel));
+        SubmitResult result = await service.SubmitAsync(record, cancel);
+        return result.Refusal is Refusal.AlreadyPending or Refusal.AlreadyOnChain
+            ? TypedResults.Ok(new SubmitAnswerDto($"{record.Id}"))
+            : NodeProblems.Answer(result);
     }
 
     private static string KeyOf(RecordRequest body, HttpRequest request)
