@@ -24,7 +24,8 @@ public static class Configuration
     /// <exception cref="CliException">The file cannot be read.</exception>
     public static IConfigurationSection SectionOf(string verb) => Load().GetSection($"{Root}:{verb}");
 
-    /// <summary>The same, with a warning on standard error for each setting that has no effect.</summary>
+    /// <summary>The same, with a warning on standard error for each unknown setting that is not this verb's.</summary>
+    /// <exception cref="CliException">One of its own is unknown, so it would run with a default instead.</exception>
     internal static IConfigurationSection SectionOf(string verb, Command root)
     {
         IConfigurationRoot all = Load();
@@ -34,9 +35,18 @@ public static class Configuration
                 $"warning: this user cannot access the working directory, so no {FileName} could be read there.");
         }
 
-        foreach (string warning in new UnknownSettings(root, verb).Warnings(all))
+        ILookup<bool, string> unknown =
+            new UnknownSettings(root, verb).Find(all).ToLookup(each => each.IsOwn, each => each.Text);
+        foreach (string warning in unknown[false])
         {
             Console.Error.WriteLine($"warning: {warning}");
+        }
+
+        if (unknown[true].Any())
+        {
+            throw new CliException(
+                ExitCode.Usage,
+                $"{string.Join(' ', unknown[true])} Correct or remove it, in the environment or {FileName}.");
         }
 
         return all.GetSection($"{Root}:{verb}");

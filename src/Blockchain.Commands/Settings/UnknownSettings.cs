@@ -21,12 +21,11 @@ internal sealed class UnknownSettings(Command root, string subcommand)
         .DistinctBy(entry => entry.Key)
         .ToDictionary(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>One warning for each ignored setting.</summary>
-    public IEnumerable<string> Warnings(IConfiguration configuration) =>
+    public IEnumerable<Finding> Find(IConfiguration configuration) =>
         configuration.GetChildren().Select(CheckTopLevel)
             .Concat(configuration.GetSection(Root).GetChildren().Select(CheckSection))
             .Concat(configuration.GetSection(_section).GetChildren().Select(CheckKey))
-            .OfType<string>().Select(Characters.Plain);
+            .OfType<Finding>().Select(each => each with { Text = Characters.Plain(each.Text) });
 
     private static string PascalCase(string name) => string.Concat(
         name.Split('-', StringSplitOptions.RemoveEmptyEntries)
@@ -34,36 +33,48 @@ internal sealed class UnknownSettings(Command root, string subcommand)
 
     private static bool Same(string left, string right) => left.Equals(right, StringComparison.OrdinalIgnoreCase);
 
-    private static string Unknown(IConfigurationSection entry, string? meant) =>
-        $"unknown setting {entry.Path} is ignored.{(meant is null ? null : $" Did you mean {meant}?")}";
+    private static Finding Unknown(IConfigurationSection entry, string? meant, bool isOwn) =>
+        new($"unknown setting {entry.Path}.{(meant is null ? null : $" Did you mean {meant}?")}", isOwn);
 
-    private string? CheckTopLevel(IConfigurationSection entry)
+    private Finding? CheckTopLevel(IConfigurationSection entry)
     {
         string prefix = $"{Root}_{subcommand}_";
         if (entry.Key.StartsWith(prefix, StringComparison.OrdinalIgnoreCase)
             && entry.Key[prefix.Length..].Replace("_", null) is var key && _options.ContainsKey(key))
         {
-            return Unknown(entry, $"{Root}__{subcommand}__{key}".ToUpperInvariant());
+            return Unknown(entry, $"{Root}__{subcommand}__{key}".ToUpperInvariant(), isOwn: true);
         }
 
         return entry.Value is not null || Same(entry.Key, Root) ? null
-            : Same(entry.Key, subcommand) ? Unknown(entry, _section)
+            : Same(entry.Key, subcommand) ? Unknown(entry, _section, HasOption(entry))
             : Suggestion.Nearest(entry.Key, [Root]) is null ? null
-            : Unknown(entry, Root);
+            : Unknown(entry, Root, HasOption(entry.GetSection(subcommand)));
     }
 
-    private string? CheckSection(IConfigurationSection entry) =>
-        string.IsNullOrEmpty(entry.Value) && root.Subcommands.Any(command => Same(command.Name, entry.Key)) ? null
-        : entry.Value is null && Suggestion.Nearest(entry.Key, _sections) is { } section
-            ? Unknown(entry, $"{Root}:{section}")
-            : Unknown(entry, NearestKey(entry));
+    private Finding? CheckSection(IConfigurationSection entry)
+    {
+        if (Array.Find(_sections, name => Same(name, entry.Key)) is { } known)
+        {
+            return string.IsNullOrEmpty(entry.Value) ? null : Unknown(entry, NearestKey(entry), known == subcommand);
+        }
 
-    private string? CheckKey(IConfigurationSection entry) =>
-        !_options.TryGetValue(entry.Key, out Option? option) ? Unknown(entry, NearestKey(entry))
+        return entry.Value is null && Suggestion.Nearest(entry.Key, _sections) is { } section
+            ? Unknown(entry, $"{Root}:{section}", section == subcommand)
+            : Unknown(entry, NearestKey(entry), NearestKey(entry) is not null);
+    }
+
+    private Finding? CheckKey(IConfigurationSection entry) =>
+        !_options.TryGetValue(entry.Key, out Option? option) ? Unknown(entry, NearestKey(entry), isOwn: true)
         : option is not Option<string[]> && entry.GetChildren().Any()
-            ? $"setting {entry.Path} is ignored: it takes a single value, not a list or an object."
+            ? new($"setting {entry.Path} takes a single value, not a list or an object.", IsOwn: true)
             : null;
+
+    private bool HasOption(IConfigurationSection section) =>
+        section.GetChildren().Any(child => _options.ContainsKey(child.Key));
 
     private string? NearestKey(IConfigurationSection entry) =>
         Suggestion.Nearest(entry.Key.TrimStart('-'), _options.Keys) is { } key ? $"{_section}:{key}" : null;
+
+    /// <param name="IsOwn">Whether it is meant for the running subcommand.</param>
+    public sealed record Finding(string Text, bool IsOwn);
 }

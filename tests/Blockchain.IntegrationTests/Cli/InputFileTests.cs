@@ -60,30 +60,51 @@ public sealed class InputFileTests
         }
     }
 
+    [Theory]
+    [InlineData("BLOCKCHAIN__BANK__DEPOSITS", "Blockchain:bank:DEPOSITS. Did you mean Blockchain:bank:Deposit?")]
+    [InlineData("BLOCKCHAIN__BANK__COLOR", "unknown setting Blockchain:bank:COLOR. Correct or remove it")]
+    [InlineData("BLOCKCHAIN__BNAK__DEPOSIT", "Did you mean Blockchain:bank?")]
+    [InlineData("BLOCKCHAIN__DEPOSIT", "Did you mean Blockchain:bank:Deposit?")]
+    [InlineData("BLOKCHAIN__BANK__DEPOSIT", "Did you mean Blockchain?")]
+    [InlineData("BANK__DEPOSIT", "Did you mean Blockchain:bank?")]
+    [InlineData("BLOCKCHAIN_BANK_LOG_LEVEL", "Did you mean BLOCKCHAIN__BANK__LOGLEVEL?")]
+    [InlineData("BLOCKCHAIN__BANK__DEPOSIT__0", "takes a single value, not a list or an object.")]
+    public async Task An_unknown_setting_stops_its_subcommand_and_its_value_is_not_shown(string name, string expected)
+    {
+        using TempFolder data = new();
+        Dictionary<string, string> environment = new() { [name] = "25.00" };
+
+        await using ProcessRunner bank = ProcessRunner.Start(data, environment, "bank", "--listen", "127.0.0.1:0");
+
+        RunResult result = await bank.WaitForExitAsync();
+        result.ExitCode.Should().Be(2, result.ToString());
+        result.Errors.Should().StartWith("blockchain: ").And.ContainEquivalentOf(expected).And.NotContain("25.00");
+        Directory.Exists(data.Sub("bank")).Should().BeFalse();
+    }
+
     [Fact]
-    public async Task Ignored_settings_are_named_with_a_suggestion_and_without_their_values()
+    public async Task Settings_of_other_subcommands_and_programs_stop_nothing()
     {
         using TempFolder data = new();
         await File.WriteAllTextAsync(data.Sub("appsettings.json"), """
             {
               "Logging": { "Level": "of another program" },
-              "Bank": { "Deposit": "25.00" },
+              "Wallet": { "Currency": "of another program" },
               "Blockchain": {
-                "Bank": { "Deposti": "25.00", "Listen": ["25.00"], "AllowRemote": false },
+                "Bank": { "Deposti": "25.00" },
                 "Cleint": { "Name": "alice" },
-                "Node": { "Mine": true }
+                "Wallet": { "Timeout": "1m" }
               }
             }
             """);
-        Dictionary<string, string> environment = new() { ["BLOCKCHAIN_BANK_LOG_LEVEL"] = "debug" };
+        Dictionary<string, string> environment = new() { ["BLOCKCHAIN_LONG"] = "1", ["BLOCKCHAIN_WALLET_SEEDS"] = "9" };
 
-        await using ProcessRunner bank = ProcessRunner.Start(data, environment, "bank", "--lease", "never");
+        await using ProcessRunner wallet = ProcessRunner.Start(data, environment, "wallet", "new", "--plain");
 
-        (await bank.WaitForExitAsync()).Errors.Split('\n')[..^1].Should().BeEquivalentTo(
-            "warning: unknown setting Bank is ignored. Did you mean Blockchain:bank?",
-            "warning: unknown setting BLOCKCHAIN_BANK_LOG_LEVEL is ignored. Did you mean BLOCKCHAIN__BANK__LOGLEVEL?",
-            "warning: unknown setting Blockchain:Cleint is ignored. Did you mean Blockchain:client?",
-            "warning: unknown setting Blockchain:bank:Deposti is ignored. Did you mean Blockchain:bank:Deposit?",
-            "warning: setting Blockchain:bank:Listen is ignored: it takes a single value, not a list or an object.");
+        RunResult result = await wallet.WaitForExitAsync();
+        result.ExitCode.Should().Be(0, result.ToString());
+        result.Errors.Split('\n').Should().BeEquivalentTo(
+            "warning: unknown setting Wallet. Did you mean Blockchain:wallet?",
+            "warning: unknown setting Blockchain:Cleint. Did you mean Blockchain:client?");
     }
 }
