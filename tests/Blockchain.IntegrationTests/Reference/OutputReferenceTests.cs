@@ -31,7 +31,7 @@ public sealed class OutputReferenceTests
         string[] contexts =
         [
             @"\bPrefix \+", @"\.Error\([^;""]*,", @"\bConflict\(", @"(?:Rejection|Exit)Code\.\w+ =>", "Unconfirmed =",
-            @"KindOf\(int[^;]*_ =>", @"\bProblem\(\s*\d+,",
+            @"KindOf\(int[^;]*_ =>", @"\bProblem\(\s*\d+,", "string Repeated =",
         ];
         Dictionary<string, string> rules = Enum.GetValues<NodeRefusal>().Where(rule => rule != NodeRefusal.None)
             .ToDictionary(rule => JsonNamingPolicy.KebabCaseLower.ConvertName($"{rule}"), rule => rule.Describe());
