@@ -36,6 +36,23 @@ public sealed class VoteVerbTests(OpenNodeFixture node) : IClassFixture<OpenNode
         vote.Screen.Rows.Should().ContainMatch("voter 17: red, block *");
     }
 
+    [TerminalFact]
+    public async Task A_look_alike_is_refused_in_a_script_and_asked_about_at_a_terminal()
+    {
+        string[] vote = ["vote", "--node", node.Url, "--election", "look-alikes"];
+        await node.RunAsync([.. vote, "-c", "a Ann red"]);
+
+        (await ProcessRunner.RunAsync(node.Data, "a ann red\ny\n", vote)).ExitCode.Should().Be(1);
+        await node.RunAsync([.. vote, "-c", "a Bob Red", "--allow-similar"]);
+        await using PseudoTerminal person = PseudoTerminal.Start(node.Data, "xterm", vote);
+        await LineAsync(person, Option);
+        await person.TypeAsync("a ann red\r");
+        await LineAsync(person, "Cast this ballot anyway? [y/N] ");
+        await person.TypeAsync("y\r");
+
+        await person.Screen.UntilRowAsync("Vote added: block ");
+    }
+
     [Fact]
     public async Task Without_a_node_the_vote_starts_one_that_mines()
     {

@@ -42,7 +42,7 @@ public sealed class WalletVerbTests(OpenNodeFixture node) : IClassFixture<OpenNo
     }
 
     [Theory]
-    [InlineData("wallet send miner 3 --key rent --confirmations 2", "--confirmations has no effect without --wait")]
+    [InlineData("wallet send miner 3 --key rent", "was used before")]
     [InlineData("record add lamp --key lamp", "was used before")]
     public async Task Two_processes_with_one_key_send_one_transaction(string command, string note)
     {
@@ -58,6 +58,27 @@ public sealed class WalletVerbTests(OpenNodeFixture node) : IClassFixture<OpenNo
         (await node.AskAsync("wallet", "resend", txid, "--wait")).Output.Should().ContainAll(txid, "confirmed in");
         (await node.AskAsync("wallet", "resend", "--wait", "--confirmations", "999", "--timeout", "1ms", txid))
             .Errors.Should().ContainAll(txid, "of 999 confirmations");
+    }
+
+    [TerminalFact]
+    public async Task A_payment_without_its_confirmations_exits_with_3_and_its_repeat_is_a_question()
+    {
+        await node.UntilRichAsync();
+        string[] send = ["wallet", "send", "miner", "4", "--name", "miner", "--node", node.Url];
+        string[] impatient = [.. send, "--confirmations", "999", "--timeout", "1ms"];
+
+        RunResult first = await InProcess.RunAsync(node.Data, impatient);
+        RunResult repeat = await InProcess.RunAsync(node.Data, send);
+        await using PseudoTerminal strict = PseudoTerminal.Start(node.Data, "xterm", [.. send, "--strict"]);
+        (await strict.WaitForExitAsync()).Should().Be(1);
+        await using PseudoTerminal asked = PseudoTerminal.Start(node.Data, "xterm", impatient);
+        await asked.Screen.UntilRowAsync("Send it anyway?");
+        await asked.TypeAsync("y\r");
+
+        (first.ExitCode, repeat.ExitCode, await asked.WaitForExitAsync()).Should().Be((3, 1, 3));
+        repeat.Errors.Should().Contain("never reported").And.Contain("add --allow-similar");
+        await node.UntilRichAsync();
+        await node.RunAsync([.. send, "--allow-similar"]);
     }
 
     [Fact]

@@ -6,7 +6,12 @@ internal sealed class HastyTime(bool periodsCount = true) : TimeProvider
 {
     private long _now;
 
+    /// <summary>How far its date is ahead of the real one.</summary>
+    public TimeSpan Ahead { get; init; }
+
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+    public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Ahead;
 
     public override long GetTimestamp() => Interlocked.Read(ref _now);
 

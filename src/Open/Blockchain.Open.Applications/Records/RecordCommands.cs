@@ -82,7 +82,7 @@ internal sealed class RecordCommands(INodeApi node, OutboxContext context, TextW
         record = record.WithSignature(key.Sign(record.SignedBytes(network)));
         string digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
         SendRequest request = new(Topic, $"{key.Address}", $"record {digest}", Key: idempotencyKey);
-        Outbox outbox = new(node, network, context);
+        Outbox outbox = new(node, network, context) { AwaitsBlock = true };
         Transaction sent = await outbox.SendAsync(request, _ => Task.FromResult<Transaction>(record), cancellation);
         TransactionStatus status = await outbox.WaitAsync(Topic, sent, depth, patience, cancellation);
         await output.WriteLineAsync(asJson

@@ -139,7 +139,7 @@ internal static class OpenDemoVerb
         VoteSession session = new(network.Nodes[0].Api, new NetworkPin(), keys, vote, outbox);
         using ConsoleTerminal terminal = new();
         TerminalConsole console = new(terminal, historyPath: null);
-        await new VoteDialogue(session, console, asJson: false).RunAsync(cancellation);
+        await new VoteDialogue(session, console, asJson: false) { IsAttended = true }.RunAsync(cancellation);
     }
 
     private static string Authority(Uri address) => address.GetLeftPart(UriPartial.Authority);

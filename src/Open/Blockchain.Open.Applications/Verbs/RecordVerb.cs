@@ -26,7 +26,8 @@ internal static class RecordVerb
             "blockchain record list",
             [Node.Option, Data.Option, Json],
             context => UseAsync(
-                context, context.Settings.Read(Data), Console.Out, commands => commands.ListAsync(context.Stopping))));
+                context, context.Settings.Read(Data), null, Console.Out,
+                commands => commands.ListAsync(context.Stopping))));
         return record;
     }
 
@@ -34,6 +35,7 @@ internal static class RecordVerb
     {
         Signer signer = new();
         KeyOption key = new();
+        AnswerOptions answers = new("Add it although it may repeat an earlier record.");
         Argument<string> text = new("TEXT")
         {
             Description = "Text or JSON of at most 10,000 characters, or @FILE to read it from a file.",
@@ -42,27 +44,31 @@ internal static class RecordVerb
             "record add",
             "Signs a record, and waits until it is in a block.",
             "blockchain record add \"the lamp is on\"\nblockchain record add @lamp.json --name alice",
-            [text, key.Option, .. signer.Symbols, Node.Option, Confirmations.Option, Patience.Option, Json],
+            [
+                text, key.Option, .. answers.All, .. signer.Symbols, Node.Option, Confirmations.Option, Patience.Option,
+                Json,
+            ],
             context =>
             {
                 int depth = context.Settings.Read(Confirmations);
                 TimeSpan patience = context.Settings.Read(Patience);
                 string? given = key.Read(context);
+                Questions questions = answers.Read(context, context.Settings.Read(Json));
                 context.Settings.ThrowIfFaulty();
                 string said = RecordCommands.TextOf(context.Parsed.GetRequiredValue(text));
-                return UseAsync(context, signer.Data(context), context.Output, commands =>
+                return UseAsync(context, signer.Data(context), questions, context.Output, commands =>
                     commands.AddAsync(said, signer.Open(context), given, depth, patience, context.Stopping));
             }).Writes();
     }
 
     private static async Task<int> UseAsync(
-        VerbContext context, string? data, TextWriter output, Func<RecordCommands, Task<int>> run)
+        VerbContext context, string? data, Questions? questions, TextWriter output, Func<RecordCommands, Task<int>> run)
     {
         Uri? named = context.Settings.Read(Node);
         bool asJson = context.Settings.Read(Json);
         context.Settings.ThrowIfFaulty();
         Uri address = await OpenSettings.FindNodeAsync(named, data, context.Stopping);
-        OutboxContext outbox = OutboxContext.OfConsole(data, context.Attempt);
+        OutboxContext outbox = OutboxContext.OfConsole(data, context.Attempt, questions);
         return await NodeAccess.UseAsync(address, node => run(new RecordCommands(node, outbox, output, asJson)));
     }
 }

@@ -49,16 +49,19 @@ internal static class VoteVerb
             Description = "Commands to run instead of prompting, separated by ';': \"a VOTER CHOICE; d\".",
             HelpName = "COMMANDS",
         };
+        AnswerOptions answers = new(
+            "Cast ballots whose voter or choice looks like an earlier one.",
+            "Cast ballots although the election's name seems mistyped, or the node is cut off from the others.");
         Command vote = Verb.Create(
             "vote",
             "Casts and tallies ballots, interactively, from a pipe or with -c. Each voter's first ballot on the best "
                 + "chain counts.",
             "blockchain vote --election board\nblockchain vote --election board -c \"a 17 red; d\"",
             [
-                Election.Option, ElectionId.Option, commands, Node.Option, Confirmations.Option, Patience.Option,
-                Passphrase.Option, Data.Option, Json,
+                Election.Option, ElectionId.Option, commands, .. answers.All, Node.Option, Confirmations.Option,
+                Patience.Option, Passphrase.Option, Data.Option, Json,
             ],
-            context => RunAsync(context, context.Parsed.GetValue(commands)));
+            context => RunAsync(context, context.Parsed.GetValue(commands), answers.ReadGiven(context)));
         vote.Writes(parsed =>
             parsed.GetResult(commands)?.Tokens is not [var line] || !VoteDialogue.OnlyReads(line.Value));
         vote.Subcommands.Add(Open().Writes());
@@ -166,7 +169,7 @@ internal static class VoteVerb
             });
     }
 
-    private static Task<int> RunAsync(VerbContext context, string? commands)
+    private static Task<int> RunAsync(VerbContext context, string? commands, string[] answers)
     {
         bool asJson = context.Settings.Read(Json);
         IVoteConsole? console = null;
@@ -176,14 +179,20 @@ internal static class VoteVerb
             {
                 using ConsoleTerminal terminal = new();
                 console = new TerminalConsole(terminal, historyPath: null);
-                return await new VoteDialogue(session, console, asJson).RunAsync(context.Stopping);
+                return await TalkAsync(session, console);
             }
 
             using TextReader input = commands is null ? LineInput.OfConsole() : new StringReader(commands);
             bool showsPrompts = commands is null && !asJson;
             console = new LineConsole(input, context.Output, Console.Error, showsPrompts);
-            return await new VoteDialogue(session, console, asJson).RunAsync(context.Stopping);
+            return await TalkAsync(session, console);
         });
+
+        Task<int> TalkAsync(VoteSession session, IVoteConsole with) => new VoteDialogue(session, with, asJson)
+        {
+            Answers = answers,
+            IsAttended = commands is null && AnswerOptions.IsAttended(asJson),
+        }.RunAsync(context.Stopping);
 
         // A node can be started in the middle of the dialogue, and the news must not stand in the question.
         void Tell(string line) => (console is null ? Console.Error.WriteLine : (Action<string>)console.Complain)(line);

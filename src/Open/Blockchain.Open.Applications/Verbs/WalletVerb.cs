@@ -28,7 +28,7 @@ internal static class WalletVerb
 
     private static readonly Option<bool> Wait = new("--wait")
     {
-        Description = "Wait until the transfer is confirmed. --confirmations has no effect without it.",
+        Description = "Wait until the transfer is confirmed. --confirmations implies it.",
     };
 
     /// <summary>Makes the verb and those below it.</summary>
@@ -144,11 +144,15 @@ internal static class WalletVerb
             "Amount the payee receives, such as 12 or 0.5, or 'all'." };
         Setting<Coins?> fee = OpenSettings.Fee();
         KeyOption key = new();
+        AnswerOptions answers = new("Pay although this may repeat an earlier payment.");
         return Sending(
             "send", "Sends coins to an address or a local wallet.",
             "blockchain wallet send bob 12.5 --name alice --key rent-may --wait\n"
             + "blockchain wallet send 0x20265f3730fb458df663f8d37a9d3878a3c9833f7f5a9174 0.5",
-            [to, amount, key.Option, Wait, fee.Option, Confirmations.Option, Patience.Option, Passphrase.Option],
+            [
+                to, amount, key.Option, Wait, fee.Option, .. answers.All, Confirmations.Option, Patience.Option,
+                Passphrase.Option,
+            ],
             (context, commands, node) =>
             {
                 // A person reads "amount" and not the name of an option here.
@@ -172,8 +176,9 @@ internal static class WalletVerb
                     context.Settings.Read(Patience),
                     key.Read(context));
                 PassphraseSource passphrases = PassphraseSource.Of(context.Settings.Read(Passphrase));
+                Questions questions = answers.Read(context, context.Settings.Read(Json));
                 context.Settings.ThrowIfFaulty();
-                OutboxContext outbox = OutboxContext.OfConsole(context.Settings.Read(Data), context.Attempt);
+                OutboxContext outbox = OutboxContext.OfConsole(context.Settings.Read(Data), context.Attempt, questions);
                 return commands.SendAsync(node, order, passphrases, outbox, context.Stopping);
             });
     }
@@ -199,21 +204,10 @@ internal static class WalletVerb
             });
     }
 
-    private static int ReadDepth(VerbContext context)
-    {
-        int depth = context.Settings.Read(Confirmations);
-        if (context.Settings.Read(Wait))
-        {
-            return depth;
-        }
-
-        if (depth > 0 && context.Parsed.GetResult(Confirmations.Option) is not null)
-        {
-            Console.Error.WriteLine("Note: --confirmations has no effect without --wait.");
-        }
-
-        return 0;
-    }
+    private static int ReadDepth(VerbContext context) =>
+        context.Settings.Read(Wait) || context.Settings.IsGiven(Confirmations)
+            ? context.Settings.Read(Confirmations)
+            : 0;
 
     private static Command History()
     {

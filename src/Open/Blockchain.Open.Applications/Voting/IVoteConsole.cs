@@ -13,10 +13,6 @@ internal interface IVoteConsole
     /// <summary>Says that something went wrong.</summary>
     void Complain(string line);
 
-    /// <summary>Warns about a ballot. A person must confirm it; a script goes on.</summary>
-    /// <returns>Whether to cast it.</returns>
-    Task<bool> ConfirmAsync(string warning, CancellationToken cancellation);
-
     /// <summary>Runs something that takes a while, and that a person may stop waiting for.</summary>
     /// <returns>False when the person did.</returns>
     Task<bool> WaitAsync(Func<CancellationToken, Task> work, CancellationToken cancellation);

@@ -56,13 +56,6 @@ internal sealed class LineConsole(TextReader input, TextWriter output, TextWrite
     }
 
     /// <inheritdoc/>
-    public Task<bool> ConfirmAsync(string warning, CancellationToken cancellation)
-    {
-        Complain(warning);
-        return Task.FromResult(true);
-    }
-
-    /// <inheritdoc/>
     public async Task<bool> WaitAsync(Func<CancellationToken, Task> work, CancellationToken cancellation)
     {
         await work(cancellation);

@@ -14,21 +14,33 @@ internal static partial class LookAlikes
         Groups(election?.Tally.Select(line => line.Choice) ?? []).Select(names => ("choices", names))
             .Concat(Groups(election?.Voters ?? []).Select(names => ("voters", names)));
 
-    /// <summary>Warnings about a ballot's voter and choice.</summary>
-    public static IEnumerable<string> OfBallot(ElectionDto? election, string voter, string choice)
+    /// <summary>What a ballot's voter and choice look like. A roll or a list of choices leaves no doubt.</summary>
+    public static async Task<List<string>> OfBallotAsync(
+        INodeApi node, ElectionDto? election, string voter, string choice, CancellationToken cancellation)
     {
+        List<string> found = [];
         if (Find(election?.Voters ?? [], voter) is { } earlier)
         {
-            yield return $"voter {Quote(voter)} looks like {Quote(earlier)}, who has voted already";
+            found.Add($"Voter {Quote(voter)} looks like {Quote(earlier)}, who has voted already.");
         }
 
-        if (election is { Choices: [] } && Find([.. election.Tally.Select(line => line.Choice)], choice) is { } other)
+        if (election is not { Choices: [] })
         {
-            yield return $"choice {Quote(choice)} looks like {Quote(other)}, but is counted separately";
+            return found;
         }
+
+        TransactionDto[] pending = election.Pending == 0 ? [] : (await node.GetPendingAsync(cancellation)).Transactions;
+        IEnumerable<string> waiting =
+            pending.Where(each => each.Election == election.Name).Select(each => each.Choice).OfType<string>();
+        if (Find([.. election.Tally.Select(line => line.Choice), .. waiting], choice) is { } other)
+        {
+            found.Add($"Choice {Quote(choice)} looks like {Quote(other)}, but would be counted separately.");
+        }
+
+        return found;
     }
 
-    /// <summary>A warning if an election's name seems to be a misspelling of another; otherwise null.</summary>
+    /// <summary>A sentence if an election's name seems to be a misspelling of another; otherwise null.</summary>
     /// <param name="election">The node's election of this name; null if it has none.</param>
     public static async Task<string?> OfElectionAsync(
         INodeApi node, string name, ElectionDto? election, CancellationToken cancellation)
@@ -38,7 +50,7 @@ internal static partial class LookAlikes
         {
             if (election is null || (await node.FindElectionAsync(other, cancellation))?.Txid is not null)
             {
-                return $"election {Quote(name)} was never opened, and is separate from {Quote(other)}";
+                return $"Election {Quote(name)} was never opened, and is separate from {Quote(other)}.";
             }
         }
 

@@ -41,14 +41,6 @@ internal sealed class TerminalConsole : IVoteConsole
     public void Complain(string line) => _editor.Notice(line);
 
     /// <inheritdoc/>
-    public async Task<bool> ConfirmAsync(string warning, CancellationToken cancellation)
-    {
-        Complain(warning);
-        return (await AskAsync("Cast this ballot anyway? (y/N): ", cancellation))?.Trim().ToLowerInvariant()
-            is "y" or "yes";
-    }
-
-    /// <inheritdoc/>
     public async Task<bool> WaitAsync(Func<CancellationToken, Task> work, CancellationToken cancellation)
     {
         using CancellationTokenSource wait = CancellationTokenSource.CreateLinkedTokenSource(cancellation);

@@ -17,6 +17,12 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
     private int _exit = ExitCode.Done;
     private bool _isChangeTold;
 
+    /// <inheritdoc cref="Questions.Options"/>
+    public IReadOnlyCollection<string> Answers { get; init; } = [];
+
+    /// <summary>Whether a person enters the lines. A script's next line must not be taken for an answer.</summary>
+    public bool IsAttended { get; init; }
+
     /// <summary>Whether a line has only commands that cast no ballot.</summary>
     public static bool OnlyReads(string line) => CommandTokenizer.Split(line).All(command =>
         command.Words is [var word]
@@ -109,26 +115,26 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
             return;
         }
 
-        string[] doubts = [];
-        await TryAsync(async () => doubts = await session.FindDoubtsAsync(voter, choice, cancellation));
-        string warning = PlainText.Line($"Warning: {string.Join("; ", doubts)}.");
-        if (doubts.Length > 0 && !await console.ConfirmAsync(warning, cancellation))
-        {
-            console.Tell("no vote was cast");
-            return;
-        }
-
         await CastAsync(voter, choice, cancellation);
+    }
+
+    private async Task<bool> ConfirmAsync(string warning, CancellationToken cancellation)
+    {
+        console.Complain(warning);
+        return await YesNo.AskAsync("Cast this ballot anyway?", prompt => console.AskAsync(prompt, cancellation));
     }
 
     private async Task CastAsync(string voter, string choice, CancellationToken cancellation)
     {
+        // A question that is shown must get its line, so the end of a wait does not withdraw it.
+        Questions questions = new(Answers, IsAttended ? (warning, _) => ConfirmAsync(warning, cancellation) : null);
+        int watched = session.Cast.Count;
         VoteOutcome? outcome = null;
         bool waited;
         try
         {
             waited = await console.WaitAsync(
-                async token => outcome = await session.AddAsync(voter, choice, token), cancellation);
+                async token => outcome = await session.AddAsync(voter, choice, token, questions), cancellation);
         }
         catch (Exception fault) when (fault is CliException or StoreFaultException or ApiException)
         {
@@ -141,6 +147,7 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
         if (!waited)
         {
             console.Tell("stopped waiting; a vote that was already sent may still be counted");
+            _exit = _exit == ExitCode.Done && session.Cast.Count == watched ? ExitCode.Unreachable : _exit;
             return;
         }
 
@@ -239,8 +246,10 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
             foreach (CastBallot ballot in session.Cast)
             {
                 console.Tell(asJson ? VoteText.ToJson(ballot) : VoteText.DescribeFinal(ballot));
-                bool counts = ballot.State != BallotState.Replaced && !ballot.IsMissing;
-                _exit = _exit == ExitCode.Done && !counts ? ExitCode.Failed : _exit;
+                int code = ballot.State == BallotState.Replaced || ballot.IsMissing ? ExitCode.Failed
+                    : ballot.Confirmations < session.Depth ? ExitCode.Unreachable
+                    : ExitCode.Done;
+                _exit = _exit == ExitCode.Done ? code : _exit;
             }
         }
         catch (Exception fault) when (fault is HttpRequestException or ApiException)

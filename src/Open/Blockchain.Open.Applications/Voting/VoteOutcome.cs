@@ -25,7 +25,11 @@ internal sealed record VoteOutcome(VoteResult Result, string Reason, string? Txi
     /// <summary>Whether the ballot was last seen in the mempool.</summary>
     public bool IsPending { get; init; }
 
-    /// <summary>The exit code for this result.</summary>
+    /// <summary>Whether it was not cast because of a question.</summary>
+    public bool IsQuestioned { get; init; }
+
+    /// <summary>The exit code for this result. A ballot that waits for a block is judged when the command ends.
+    /// </summary>
     public int Code => Result switch
     {
         VoteResult.Accepted => ExitCode.Done,

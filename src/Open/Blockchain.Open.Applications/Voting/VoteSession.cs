@@ -35,6 +35,9 @@ internal sealed class VoteSession(
     /// <summary>Name of the election.</summary>
     public string Election => options.Election;
 
+    /// <inheritdoc cref="VoteOptions.Depth"/>
+    public int Depth => options.Depth;
+
     /// <summary>The attempt of the latest call of <see cref="AddAsync"/>.</summary>
     public WriteAttempt LastAttempt => _attempts[^1];
 
@@ -59,32 +62,11 @@ internal sealed class VoteSession(
             .WarnAsync(_topic, _cast.Select(ballot => ballot.Transaction.Id), cancellation);
     }
 
-    /// <summary>Reasons to think that a ballot is mistyped.</summary>
-    public async Task<string[]> FindDoubtsAsync(string voter, string choice, CancellationToken cancellation)
-    {
-        (_, ElectionDto? election, VoteOutcome? obstacle) = await CheckAsync(cancellation);
-        if (obstacle is not null)
-        {
-            return [];
-        }
-
-        string? name = _cast.Count == 0
-            ? await LookAlikes.OfElectionAsync(node, options.Election, election, cancellation)
-            : null;
-        if (_cast.Count == 0 && election is null && _opening.IsKnown())
-        {
-            name ??= $"this machine saw '{options.Election}' opened, but network '{pin.First!.Name}' does not have it";
-        }
-
-        string? alone = (await node.GetStatusAsync(cancellation)).Mismatched
-            ? "the node could not join the others, so only its own chain will count this ballot. Its console says why"
-            : null;
-        return [.. LookAlikes.OfBallot(election, voter, choice).Prepend(name).Prepend(alone).OfType<string>()];
-    }
-
     /// <summary>Casts a vote and waits until it counts.</summary>
     /// <param name="cancellation">Ends the wait; what was cast goes on.</param>
-    public async Task<VoteOutcome> AddAsync(string voter, string choice, CancellationToken cancellation)
+    /// <param name="questions">Decides about a ballot that seems mistyped; null refuses it.</param>
+    public async Task<VoteOutcome> AddAsync(
+        string voter, string choice, CancellationToken cancellation, Questions? questions = null)
     {
         WriteAttempt attempt = new();
         _attempts.Add(attempt);
@@ -102,10 +84,16 @@ internal sealed class VoteSession(
         BlockHash network;
         try
         {
-            (network, _, VoteOutcome? obstacle) = await CheckAsync(cancellation);
+            (network, ElectionDto? election, VoteOutcome? obstacle) = await CheckAsync(cancellation);
             if (obstacle is not null)
             {
                 return obstacle;
+            }
+
+            List<Question> open = await FindQuestionsAsync(election, voter, choice, cancellation);
+            if (await (questions ?? context.Questions).FindRefusalAsync(open, cancellation) is { } reason)
+            {
+                return VoteOutcome.Refused(reason) with { IsQuestioned = true };
             }
         }
         catch (Exception fault) when (fault is HttpRequestException or ApiException { Status: >= 500 or 429 })
@@ -184,6 +172,30 @@ internal sealed class VoteSession(
         BlockHash network = await pin.CheckAsync(node, cancellation);
         ElectionDto? election = await node.FindElectionAsync(options.Election, cancellation);
         return (network, election, await _opening.CheckAsync(node, network, election, cancellation));
+    }
+
+    private async Task<List<Question>> FindQuestionsAsync(
+        ElectionDto? election, string voter, string choice, CancellationToken cancellation)
+    {
+        // The first ballot answers for the name, and so does an ID.
+        bool isNameOpen = _cast.Count == 0 && options.ElectionId is null;
+        string? name =
+            isNameOpen ? await LookAlikes.OfElectionAsync(node, options.Election, election, cancellation) : null;
+        if (isNameOpen && election is null && _opening.IsKnown())
+        {
+            name ??= $"This machine saw '{options.Election}' opened, but network '{pin.First!.Name}' does not have it.";
+        }
+
+        string? alone = (await node.GetStatusAsync(cancellation)).Mismatched
+            ? "The node could not join the others, so only its own chain will count this ballot. Its console says why."
+            : null;
+        return
+        [
+            .. new[] { alone, name }.OfType<string>()
+                .Select(cause => new Question(cause, "the ballot belongs here", QuestionPolicy.YesOption)),
+            .. (await LookAlikes.OfBallotAsync(node, election, voter, choice, cancellation))
+                .Select(cause => new Question(cause, "the names are meant to differ", QuestionPolicy.SimilarOption)),
+        ];
     }
 
     // Only another tip can move a counted ballot, so an idle session costs one request per check.

@@ -28,6 +28,7 @@ internal static class VoteText
     {
         { Result: VoteResult.Accepted, Height: { } height } =>
             string.Create(CultureInfo.InvariantCulture, $"Vote added: block {height}"),
+        { IsQuestioned: true } => $"No vote was cast. {outcome.Reason}",
         { IsPending: true } => $"Vote accepted, but not yet in a block: {outcome.Reason}",
         { Result: VoteResult.Accepted } => $"Vote accepted: {outcome.Reason}",
         { Result: VoteResult.Retry } => $"Retry: {outcome.Reason}",

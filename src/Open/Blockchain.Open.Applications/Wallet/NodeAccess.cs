@@ -43,18 +43,26 @@ internal static class NodeAccess
 
     /// <summary>The IDs of the payments from an address that are in a block, oldest first.</summary>
     public static async Task<List<string>> GetOutgoingIdsAsync(
+        this INodeApi node, Address owner, CancellationToken cancellationToken) =>
+    [
+        .. (await node.GetHistoryAsync(owner, cancellationToken))
+            .Where(entry => entry.Received == 0).Select(entry => entry.Txid),
+    ];
+
+    /// <summary>What an address has received and sent in blocks, oldest first.</summary>
+    public static async Task<List<AddressEntryDto>> GetHistoryAsync(
         this INodeApi node, Address owner, CancellationToken cancellationToken)
     {
-        List<string> ids = [];
+        List<AddressEntryDto> entries = [];
         int? from = 0;
         while (from is { } start)
         {
             AddressDto page = await node.GetAddressAsync($"{owner}", start, NodeLimits.Page, cancellationToken);
-            ids.AddRange(page.Entries.Where(entry => entry.Received == 0).Select(entry => entry.Txid));
+            entries.AddRange(page.Entries);
             from = page.Next > start ? page.Next : null;
         }
 
-        return ids;
+        return entries;
     }
 
     /// <summary>Which network the node is of: what signatures are made for.</summary>

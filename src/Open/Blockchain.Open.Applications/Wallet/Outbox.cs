@@ -20,6 +20,9 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
     /// <summary>Tracks the transaction's outcome. A command that sends several needs one for each.</summary>
     public WriteAttempt Attempt { get; init; } = context.Attempt;
 
+    /// <summary>Whether the command's result is a block, so that a node's acceptance does not report it yet.</summary>
+    public bool AwaitsBlock { get; init; }
+
     /// <summary>Resubmits the transaction that the request's key names; null if it names none.</summary>
     public async Task<Transaction?> RepeatAsync(SendRequest request, CancellationToken cancellation)
     {
@@ -33,30 +36,33 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
         SendRequest request, Func<IReadOnlyList<CheckedTransaction>, Task<Transaction>> sign,
         CancellationToken cancellation)
     {
-        using IDisposable? held = await LockAsync(request, cancellation);
-        if (await RepeatLockedAsync(request, cancellation) is { } repeated)
+        HashSet<TransactionId> answered = [];
+        while (true)
         {
-            return repeated;
+            CheckedTransaction[] twins;
+            using (await LockAsync(request, cancellation))
+            {
+                if (await RepeatLockedAsync(request, cancellation) is { } repeated)
+                {
+                    return repeated;
+                }
+
+                OutboxReport report = new(node, network, context) { AdvisesResend = false };
+                IReadOnlyList<CheckedTransaction> earlier = await report.WarnAsync(request.Topic, [], cancellation);
+                twins = [.. earlier.Where(each => IsTwin(each) && !answered.Contains(each.Sent.Id))];
+                if (twins.Length == 0)
+                {
+                    return await SendNewAsync(request, await sign(earlier), earlier, answered, cancellation);
+                }
+            }
+
+            // The wallet must not be locked while a person thinks.
+            await context.SettleAsync(twins.Select(AskAbout), cancellation);
+            answered.UnionWith(twins.Select(each => each.Sent.Id));
         }
 
-        OutboxReport report = new(node, network, context) { AdvisesResend = false };
-        IReadOnlyList<CheckedTransaction> earlier = await report.WarnAsync(request.Topic, [], cancellation);
-        Transaction transaction = await sign(earlier);
-        SentTransaction? known = Find(transaction, request);
-        if (known is not null && request.Key is not null)
-        {
-            throw PaymentPlan.NoOtherOutputs(known);
-        }
-
-        SentTransaction sent = known ?? new(transaction, request);
-        sent = sent with { Repeats = [.. sent.Repeats.Union(FindRepeated(transaction, request, earlier))] };
-        Use(request, () => _store.Add(sent));
-
-        // A proxy may deliver a request twice, which must not free a key. But a new payment without one may equal
-        // another that a copy of the wallet has just sent, and is then not paid.
-        bool acceptsDuplicate = known is not null || request.Key is not null || transaction is Transaction.Record;
-        await DeliverAsync(sent, isFirst: known is null, acceptsDuplicate, cancellation);
-        return transaction;
+        bool IsTwin(CheckedTransaction other) =>
+            request.MayRepeat(other.Sent.Request) && (other.IsUnreported || (other.IsInDoubt && other.IsRecent));
     }
 
     /// <summary>Submits a ballot or an election, which has the same bytes however often it is entered.</summary>
@@ -115,13 +121,51 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
     }
 
     /// <summary>Stores what a command has reported, so that a later one can report a change.</summary>
-    public void Remember(string topic, Transaction transaction, TransactionStatus status)
+    public void Remember(string topic, Transaction transaction, TransactionStatus status, bool isResult = true)
     {
-        context.Try(() => _store.Update([(transaction.Id, status.State, true)], context.Time.GetUtcNow()));
+        context.Try(() => _store.Update([(transaction.Id, status.State, isResult)], context.Time.GetUtcNow()));
         if (status.Height is { } height)
         {
             new ConfirmedLog(context.Data, network, topic).Add(transaction, height);
         }
+    }
+
+    private Question AskAbout(CheckedTransaction twin)
+    {
+        string unreported = twin.IsUnreported ? "whose result was never reported, and " : string.Empty;
+        return new Question(
+            $"It may repeat {twin.Sent.Name}, {unreported}which {twin.Status.Text}. If you mean that one, finish it "
+                + $"with '{context.ResendCommand(twin.Sent.Id, NodeAccess.AddressOf(node))}'.",
+            $"this is another {twin.Sent.Transaction.Kind}",
+            QuestionPolicy.SimilarOption);
+    }
+
+    /// <param name="answered">The earlier ones of which the user has said that this does not repeat them.</param>
+    private async Task<Transaction> SendNewAsync(
+        SendRequest request, Transaction transaction, IReadOnlyList<CheckedTransaction> earlier,
+        HashSet<TransactionId> answered, CancellationToken cancellation)
+    {
+        if (Find(transaction, request) is { } known)
+        {
+            throw PaymentPlan.NoOtherOutputs(known);
+        }
+
+        SentTransaction sent = new(transaction, request)
+        {
+            Repeats = FindRepeated(transaction, request, [.. earlier.Where(each => !answered.Contains(each.Sent.Id))]),
+        };
+        Use(request, () => _store.Add(sent));
+        if (answered.Count > 0)
+        {
+            context.Try(() => _store.Update(
+                answered.Select(id => (id, TransactionState.Unknown, true)), context.Time.GetUtcNow()));
+        }
+
+        // A proxy may deliver a request twice, which must not free a key. But a new payment without one may equal
+        // another that a copy of the wallet has just sent, and is then not paid.
+        bool acceptsDuplicate = request.Key is not null || transaction is Transaction.Record;
+        await DeliverAsync(sent, isFirst: true, acceptsDuplicate, cancellation);
+        return transaction;
     }
 
     private async Task<Transaction?> RepeatLockedAsync(SendRequest request, CancellationToken cancellation)
@@ -157,28 +201,21 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
         return sent.Transaction;
     }
 
-    // Warns about each earlier transaction that the new one equals, conflicts with or may duplicate.
+    // Warns about each earlier transaction that the new one conflicts with or may duplicate.
     private List<TransactionId> FindRepeated(
         Transaction transaction, SendRequest request, IReadOnlyList<CheckedTransaction> earlier)
     {
         List<TransactionId> repeated = [];
         foreach (CheckedTransaction other in earlier.Where(each => each.IsInDoubt || each.MayReturn))
         {
-            if (other.Sent.Id == transaction.Id)
-            {
-                context.Tell(
-                    $"Warning: this is the same transaction as the earlier {other.Sent.Name}, so the recipient is paid "
-                        + "only once.");
-            }
-            else if (transaction.SharesInputWith(other.Sent.Transaction))
+            if (transaction.SharesInputWith(other.Sent.Transaction))
             {
                 context.Tell($"Warning: this spends coins of {other.Sent.Name}, so only one can be confirmed.");
             }
-            else if (request.HasTermsOf(other.Sent.Request)
-                && (request.Key is null || other.Sent.Request.Key is null))
+            else if (request.MayRepeat(other.Sent.Request))
             {
                 repeated.Add(other.Sent.Id);
-                if (other.IsInDoubt && (other.IsRecent || !IsRepeated(other)))
+                if (other.IsInDoubt && !IsRepeated(other))
                 {
                     context.Tell($"Warning: this repeats {other.Sent.Name} as a new transaction, so both may count.");
                 }
@@ -221,12 +258,12 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
                 case Delivery.Accepted:
                 case Delivery.Duplicate when acceptsDuplicate:
                     Attempt.Observe(isAtNode: true);
-                    Remember(sent.Request.Topic, sent.Transaction, TransactionStatus.Pending);
+                    Remember(sent.Request.Topic, sent.Transaction, TransactionStatus.Pending, isResult: !AwaitsBlock);
                     return;
                 case Delivery.Duplicate(var response) when isFirst:
                     Attempt.Add(WriteOutcome.Unknown);
                     Attempt.Advice = $"Transaction {sent.Id} pays once. Either the request arrived twice, or a copy of "
-                        + "this wallet has made the same payment. Repeating the command pays a second time.";
+                        + "this wallet has made the same payment.";
                     throw response;
                 case Delivery.Duplicate(var response):
                     throw response;

@@ -4,6 +4,7 @@ using Blockchain.Commands.Settings;
 using Blockchain.Host;
 using Blockchain.Host.Files;
 using Blockchain.Host.Terminal;
+using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
 
 namespace Blockchain.Open.Applications.Wallet;
@@ -25,13 +26,26 @@ internal sealed class OutboxContext(string data, Action<string> write)
     /// <summary>Tracks the outcome of the command.</summary>
     public WriteAttempt Attempt { get; init; } = new();
 
+    public Questions Questions { get; init; } = new([]);
+
     /// <param name="option">The value of <c>--data</c>.</param>
-    public static OutboxContext OfConsole(string? option, WriteAttempt attempt) =>
+    public static OutboxContext OfConsole(string? option, WriteAttempt attempt, Questions? questions = null) =>
         new(DataFolders.Find(option).Root, Console.Error.WriteLine)
         {
             IsDataGiven = option is not null,
             Attempt = attempt,
+            Questions = questions ?? new([]),
         };
+
+    /// <summary>Returns if there is no question, or each is answered with yes.</summary>
+    /// <exception cref="CliException">Nothing must be sent.</exception>
+    public async Task SettleAsync(IEnumerable<Question> questions, CancellationToken cancellationToken)
+    {
+        if (await Questions.FindRefusalAsync(questions, cancellationToken) is { } refusal)
+        {
+            throw new CliException(ExitCode.Failed, $"this attempt sent nothing. {refusal}");
+        }
+    }
 
     /// <summary>Writes a line unless this command has written it before.</summary>
     public void Tell(string line)
@@ -71,17 +85,16 @@ internal sealed class OutboxContext(string data, Action<string> write)
             .Message.TrimEnd('.');
 
     /// <summary>How to submit a stored transaction again.</summary>
-    public string AdviseResend(Transaction transaction, string? node)
-    {
-        if (transaction is Transaction.Ballot or Transaction.Election)
-        {
-            return $"It is safe to repeat this {transaction.Kind}, because it counts only once.";
-        }
+    public string AdviseResend(Transaction transaction, string? node) =>
+        transaction is Transaction.Ballot or Transaction.Election
+            ? $"It is safe to repeat this {transaction.Kind}, because it counts only once."
+            : $"To resubmit this same transaction, run: {ResendCommand(transaction.Id, node)}";
 
+    public string ResendCommand(TransactionId id, string? node)
+    {
         string options = (node is null ? string.Empty : $" --node {Quote(node)}")
             + (IsDataGiven ? $" --data {Quote(data)}" : string.Empty);
-        return $"To resubmit this same transaction, run: {Invocation.Command()} wallet resend {transaction.Id}"
-            + options;
+        return $"{Invocation.Command()} wallet resend {id}{options}";
 
         static string Quote(string text) => ShellText.Quote(text, OperatingSystem.IsWindows());
     }

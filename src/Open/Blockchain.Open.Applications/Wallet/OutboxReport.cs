@@ -37,23 +37,9 @@ internal sealed class OutboxReport(INodeApi node, BlockHash network, OutboxConte
             }
         }
 
-        reconciler.Save(findings, acknowledges: false);
+        reconciler.Save(findings);
         return [.. all.Where(each =>
             each.Status != Reconciler.Unchecked || each.Sent.State != TransactionState.Confirmed)];
-    }
-
-    /// <summary>Warns if a key that seems new may have paid already, because the store is an older copy.</summary>
-    public async Task WarnOfUnstoredAsync(Address owner, CancellationToken cancellationToken)
-    {
-        string? id = await new Reconciler(node, network, context, $"{owner}")
-            .FindUnstoredAsync(owner, cancellationToken).OrNullOnFailureAsync(cancellationToken);
-        if (id is not null)
-        {
-            context.Tell(
-                $"Warning: the chain has payment {id} from this wallet, but this data folder has no record of it. A "
-                    + "key that was used in a newer or another copy of the folder pays again here. Check 'wallet "
-                    + "history' before you repeat any other payment.");
-        }
     }
 
     /// <summary>Lists the payments of a wallet that its proven history lacks.</summary>
@@ -67,13 +53,12 @@ internal sealed class OutboxReport(INodeApi node, BlockHash network, OutboxConte
         Array.ForEach(findings.Reversals, Tell);
         CheckedTransaction[] listed =
             [.. all.Where(each => !reconciler.IsProven(each.Sent.Id) && (each.IsRecent || each.Status.IsAtNode))];
-        foreach (CheckedTransaction each in all.Where(each => !each.Sent.IsAcknowledged && each.Status.IsAtNode)
-            .Union(listed))
+        foreach (CheckedTransaction each in all.Where(each => each.IsUnreported && each.IsRecent).Union(listed))
         {
             Tell(each, all);
         }
 
-        reconciler.Save(findings, acknowledges: true);
+        reconciler.Save(findings);
         return listed;
     }
 

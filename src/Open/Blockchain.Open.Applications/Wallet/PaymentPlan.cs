@@ -6,8 +6,7 @@ using Blockchain.Open.Node.Http;
 namespace Blockchain.Open.Applications.Wallet;
 
 /// <summary>Chooses a payment's outputs in view of the wallet's earlier payments. Signing is deterministic, so the same
-/// terms and outputs give the same transaction. That makes a retry safe, but would merge two intended payments.
-/// </summary>
+/// terms and outputs give the same transaction. That would merge two intended payments.</summary>
 /// <param name="coins">What the node says can be spent. It lacks any earlier payment that uses one of them.</param>
 internal sealed class PaymentPlan(SendOrder order, IReadOnlyList<Coin> coins)
 {
@@ -19,23 +18,19 @@ internal sealed class PaymentPlan(SendOrder order, IReadOnlyList<Coin> coins)
             + "confirmed.");
 
     /// <returns>Null if the wallet cannot pay the amount.</returns>
-    /// <exception cref="CliException">A keyed payment would need the outputs of one with the same terms.</exception>
+    /// <exception cref="CliException">It would need the outputs of one with the same terms.</exception>
     public Selection? Choose(SendRequest request, IReadOnlyList<CheckedTransaction> earlier)
     {
         SentTransaction[] inDoubt = [.. earlier.Where(each => each.IsInDoubt).Select(each => each.Sent)];
         SentTransaction[] same = [.. inDoubt.Where(each => each.Request.HasTermsOf(request))];
-
-        // An unkeyed repeat chooses as its first attempt did, and so is the same transaction if nothing has changed.
-        IEnumerable<OutPoint> reserved = SourcesOf(inDoubt).Except(request.Key is null ? SourcesOf(same) : []);
-        if (order.Amount is not null && Avoiding(reserved) is { } preferred)
+        if (order.Amount is not null && Avoiding(SourcesOf(inDoubt)) is { } preferred)
         {
             return preferred;
         }
 
-        Selection? any = Avoiding([]);
-        if (any is null || request.Key is null)
+        if (Avoiding([]) is null)
         {
-            return any;
+            return null;
         }
 
         return Avoiding(SourcesOf(same)) ?? throw NoOtherOutputs(

@@ -81,20 +81,7 @@ internal sealed class Reconciler(INodeApi node, BlockHash network, OutboxContext
         bool IsOld(SentTransaction sent) => context.Time.GetUtcNow() - sent.Since > ReminderPeriod;
     }
 
-    /// <summary>The ID of a payment that the store lacks, and that the chain has after the wallet's last payment with a
-    /// stored key; null if there is none.</summary>
-    public async Task<string?> FindUnstoredAsync(Address owner, CancellationToken cancellationToken)
-    {
-        // The chain is read first, because a concurrent command stores its payment before it sends it.
-        IEnumerable<string> paid = await node.GetOutgoingIdsAsync(owner, cancellationToken);
-        List<SentTransaction> stored = [];
-        context.Try(() => stored = _store.Read(topic));
-        Dictionary<string, string?> keys = stored.ToDictionary(sent => $"{sent.Id}", sent => sent.Request.Key);
-        return paid.Reverse().TakeWhile(id => keys.GetValueOrDefault(id) is null).Except(keys.Keys).FirstOrDefault();
-    }
-
-    /// <param name="acknowledges">Whether the user has been told of each transaction that the node has.</param>
-    public void Save(Findings findings, bool acknowledges)
+    public void Save(Findings findings)
     {
         (CheckedTransaction[] all, Reversal[] reversals) = findings;
         foreach (Reversal lost in reversals.Where(each => !each.Status.IsAtNode && !each.IsNodeBehind))
@@ -105,13 +92,12 @@ internal sealed class Reconciler(INodeApi node, BlockHash network, OutboxContext
         List<(TransactionId, TransactionState, bool)> changes = [];
         foreach ((SentTransaction sent, TransactionStatus status, _) in all.Where(each => each.Status != Unchecked))
         {
-            bool isNews = acknowledges && status.IsAtNode && !sent.IsAcknowledged;
-            if (status.State == sent.State && sent.Since is not null && !isNews)
+            if (status.State == sent.State && sent.Since is not null)
             {
                 continue;
             }
 
-            changes.Add((sent.Id, status.State, isNews));
+            changes.Add((sent.Id, status.State, false));
             if (status.Height is { } height)
             {
                 _log.Add(sent.Transaction, height);

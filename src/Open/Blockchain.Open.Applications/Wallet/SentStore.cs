@@ -61,13 +61,13 @@ internal sealed class SentStore(string data, BlockHash network)
         return Select("wallet = $wallet AND key = $key", ("$wallet", wallet), ("$key", key)).FirstOrDefault();
     }
 
-    /// <summary>Stores a transaction durably. One that is already stored keeps its request and its state.</summary>
+    /// <summary>Stores a transaction durably. One that is already stored stays as it is.</summary>
     public void Add(SentTransaction sent) => Use(connection => Execute(
         connection,
         """
         INSERT INTO sent (txid, bytes, topic, wallet, terms, fee, key, repeats, acknowledged, was_confirmed, state)
         VALUES ($txid, $bytes, $topic, $wallet, $terms, $fee, $key, $repeats, FALSE, FALSE, $unknown)
-        ON CONFLICT (txid) DO UPDATE SET repeats = $repeats
+        ON CONFLICT (txid) DO NOTHING
         """,
         ("$txid", $"{sent.Id}"), ("$bytes", sent.Transaction.Canonical.ToArray()), ("$topic", sent.Request.Topic),
         ("$wallet", sent.Request.Wallet), ("$terms", sent.Request.Terms), ("$fee", sent.Request.Fee),

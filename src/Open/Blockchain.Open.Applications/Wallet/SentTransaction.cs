@@ -13,6 +13,9 @@ internal sealed record SendRequest(
     string Topic, string Wallet = "", string Terms = "", string? Fee = null, string? Key = null)
 {
     public bool HasTermsOf(SendRequest other) => Wallet == other.Wallet && Terms == other.Terms;
+
+    /// <summary>Two requests that both have a key are told apart by that.</summary>
+    public bool MayRepeat(SendRequest other) => HasTermsOf(other) && (Key is null || other.Key is null);
 }
 
 /// <summary>A signed transaction that this data folder has submitted, or was about to.</summary>
@@ -34,7 +37,9 @@ internal sealed record SentTransaction(Transaction Transaction, SendRequest Requ
     /// <summary>Earlier transactions that this one may have repeated, and that can be mined beside it.</summary>
     public IReadOnlyList<TransactionId> Repeats { get; init; } = [];
 
-    /// <summary>Whether the user has heard that a node accepted it.</summary>
+    /// <summary>Whether a command that sent it has reported the result that its caller asked for, or the user has
+    /// answered a question about it. A listing does not count, because a script that retries does not read it.
+    /// </summary>
     public bool IsAcknowledged { get; init; }
 
     public bool WasConfirmed { get; init; }
@@ -65,10 +70,11 @@ internal sealed record SentTransaction(Transaction Transaction, SendRequest Requ
 /// <param name="IsRecent">Whether its state is new, or was first reported within the last days.</param>
 internal sealed record CheckedTransaction(SentTransaction Sent, TransactionStatus Status, bool IsRecent)
 {
+    /// <summary>Whether it may be or have been mined, and its caller never heard the result.</summary>
+    public bool IsUnreported => !Sent.IsAcknowledged && Status.State != TransactionState.Dropped;
+
     /// <summary>Whether the user may believe that it has failed, although it may be or have been mined.</summary>
-    public bool IsInDoubt => Status.IsAtNode
-        ? !Sent.IsAcknowledged && IsRecent
-        : Status.State != TransactionState.Dropped;
+    public bool IsInDoubt => IsUnreported || (!Status.IsAtNode && Status.State != TransactionState.Dropped);
 
     /// <summary>Whether it was dropped so recently that another branch may still have it.</summary>
     public bool MayReturn => Status.State == TransactionState.Dropped && IsRecent;

@@ -67,7 +67,7 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
         Address to = ReceiverOf(order.To);
         Address own = AddressOf(name);
         BlockHash network = await node.GetNetworkAsync(cancellation);
-        Outbox outbox = new(node, network, context);
+        Outbox outbox = new(node, network, context) { AwaitsBlock = order.Depth > 0 };
         SendRequest request =
             new($"{own}", $"{own}", $"{order.Amount?.ToString() ?? "all"} to {to}", order.Fee?.ToString(), order.Key);
         Transaction? payment = await outbox.RepeatAsync(request, cancellation);
@@ -75,7 +75,8 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
         {
             if (order.Key is not null)
             {
-                await new OutboxReport(node, network, context).WarnOfUnstoredAsync(own, cancellation);
+                UnstoredPayments unstored = new(node, new SentStore(context.Data, network), own);
+                await context.SettleAsync(await unstored.FindAsync(to, cancellation), cancellation);
             }
 
             // The wallet must not be locked while its passphrase is typed.
@@ -106,7 +107,7 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
         INodeApi node, TransactionId id, int depth, TimeSpan timeout, OutboxContext context,
         CancellationToken cancellation)
     {
-        Outbox outbox = new(node, await node.GetNetworkAsync(cancellation), context);
+        Outbox outbox = new(node, await node.GetNetworkAsync(cancellation), context) { AwaitsBlock = depth > 0 };
         SentTransaction sent = outbox.Get(id);
         await outbox.ResendAsync(sent, cancellation);
         ShowSent(sent.Transaction);

@@ -164,22 +164,22 @@ public sealed class JoiningTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_voter_is_warned_while_the_node_is_alone_on_another_network()
+    public async Task A_ballot_is_refused_while_the_node_is_alone_on_another_network()
     {
         await using LocalNode teacher = await StartAsync("teacher", Chosen);
         await using LocalNode student = await StartAsync("student", NetworkParameters.Open("local"), teacher);
 
-        (await DoubtsAsync(student)).Should().ContainSingle().Which.Should().Contain("only its own chain");
-        (await DoubtsAsync(teacher)).Should().BeEmpty();
+        (await VoteAsync(student)).Reason.Should().Match("*only its own chain*add --yes.");
+        (await VoteAsync(teacher)).Result.Should().Be(VoteResult.Accepted);
 
-        async Task<string[]> DoubtsAsync(LocalNode node)
+        async Task<VoteOutcome> VoteAsync(LocalNode node)
         {
             using INodeApi api = NodeRest.Connect(node.Host.Address);
             VoteSession session = new(
                 api, new NetworkPin(), new VoterKeys(new KeyFolder(_data.File("voters"), "voter's key"), null),
-                new VoteOptions("board", 1, TimeSpan.FromSeconds(30), _data.Path, null),
+                new VoteOptions("board", 1, TimeSpan.Zero, _data.Path, null),
                 new OutboxContext(_data.Path, _told.Enqueue));
-            return await session.FindDoubtsAsync("17", "red", default);
+            return await session.AddAsync("17", "red", default);
         }
     }
 

@@ -116,6 +116,27 @@ public sealed class OutcomeTests : IAsyncLifetime
         run.Error.Should().StartWith($"the node refused the resubmission: already-spent. Transaction {id} was dropped");
     }
 
+    [Theory]
+    [InlineData("a ann red", 3)]
+    [InlineData("a ann red; a Ann red; a bob Red", 1)]
+    public async Task A_ballot_without_a_block_is_no_success_and_has_look_alikes(string commands, int code)
+    {
+        (await VoteAsync(A, commands)).Should().Be(code);
+
+        (await A.MempoolAsync()).Should().ContainSingle();
+    }
+
+    [Fact]
+    public async Task A_ballot_that_could_not_be_compared_is_not_cast()
+    {
+        await VoteAsync(A, "a ann red");
+        Connection failing = new(A) { ProxyStatus = hop => hop is ("/transactions", false, _) ? 502 : null };
+
+        (await VoteAsync(failing, "a bob Red")).Should().Be(3);
+
+        (await A.MempoolAsync()).Should().ContainSingle();
+    }
+
     [Fact]
     public async Task Each_ballot_has_its_own_outcome()
     {
@@ -128,5 +149,12 @@ public sealed class OutcomeTests : IAsyncLifetime
         $"{output}".Trim().Split('\n').Select(line => (string?)JsonNode.Parse(line)!["outcome"]).OfType<string>()
             .Should().Equal("unknown", "applied", "not-applied", "not-applied", "not-applied");
         (await A.MempoolAsync()).Should().ContainSingle();
+    }
+
+    private async Task<int> VoteAsync(Connection node, string commands)
+    {
+        using StringReader input = new(commands);
+        LineConsole console = new(input, TextWriter.Null, TextWriter.Null, showsPrompts: false);
+        return await new VoteDialogue(_world.Vote(node), console, asJson: false).RunAsync(default);
     }
 }

@@ -3,6 +3,7 @@ using Blockchain.Host.Http;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core;
 using Blockchain.Open.Tests.Node;
+using Blockchain.Tests.Terminal;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Time.Testing;
 
@@ -61,57 +62,25 @@ public sealed class SendTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_unkeyed_repeat_is_the_same_transaction_while_its_outputs_are_free()
+    public async Task A_long_missing_payment_is_not_resent_once_it_was_entered_again()
     {
-        CommandRun first = await _world.SendAsync(A, 7);
-
-        CommandRun second = await _world.SendAsync(B, 7);
-
-        second.Sent.Should().Be(first.Sent);
-        second.Warnings.Should().Contain("this is the same transaction");
-    }
-
-    [Fact]
-    public async Task A_payment_is_not_resent_once_a_repeat_has_paid_with_other_outputs()
-    {
-        CommandRun first = await _world.SendAsync(Connection.Losing(A, replies: false), 7);
-        await _world.SendAsync(A, 30);
-        await A.MineAsync();
+        CommandRun first = await _world.SendAsync(B, 7);
+        await _world.HistoryAsync(A);
+        _world.Time = new FakeTimeProvider(DateTimeOffset.UtcNow.AddDays(30));
 
         CommandRun repeat = await _world.SendAsync(A, 7);
-        CommandRun resend = await _world.ResendAsync(A, first.Advised);
+        CommandRun resend = await _world.ResendAsync(A, first.Sent);
 
-        repeat.Warnings.Should().Contain($"this repeats payment {first.Advised}").And.NotContain("resend");
+        repeat.Warnings.Should().Contain($"this repeats payment {first.Sent}").And.NotContain("resend");
         resend.Error.Should().Match($"*entered twice*{repeat.Sent} is pending*");
         (await A.MempoolAsync()).Should().ContainSingle();
-    }
-
-    [Fact]
-    public async Task A_repeat_is_the_same_transaction_although_the_first_attempt_avoided_an_output()
-    {
-        await _world.SendAsync(Connection.Losing(A, replies: false), 5);
-        CommandRun first = await _world.SendAsync(Connection.Losing(A, replies: false), 7);
-
-        (await _world.SendAsync(A, 7)).Sent.Should().Be(first.Advised);
-    }
-
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_payment_is_not_resent_after_a_retry_that_added_a_key(bool wasAcknowledged)
-    {
-        CommandRun first = await _world.SendAsync(wasAcknowledged ? B : Connection.Losing(A, replies: false), 7);
-        await _world.SendAsync(A, 7, "rent");
-
-        (await _world.HistoryAsync(A)).AdvisedInWarnings.Should().BeEmpty();
-        (await _world.ResendAsync(A, first.Sent ?? first.Advised)).Error.Should().Contain("entered twice");
     }
 
     [Fact]
     public async Task Sending_all_to_oneself_drops_a_missing_payment()
     {
         string? missing = (await _world.SendAsync(B, 7)).Sent;
-        await _world.SendAsync(A, 7, "rent");
+        await _world.SendAsync(A, 8, "rent");
 
         await _world.SendAsync(A, WalletWorld.Order(coins: null) with { To = "alice" });
         await A.MineAsync();
@@ -177,8 +146,11 @@ public sealed class SendTests : IAsyncLifetime
     [Fact]
     public async Task A_repeat_is_not_resent_if_the_first_payment_has_arrived()
     {
-        await _world.SendAsync(Connection.Losing(A, replies: true), 7);
+        await _world.SendAsync(B, 7);
+        await _world.HistoryAsync(A);
+        _world.Time = new HastyTime { Ahead = TimeSpan.FromDays(30) };
         CommandRun repeat = await _world.SendAsync(Connection.Losing(A, replies: false), 7);
+        await A.HearMempoolAsync(B);
 
         (await _world.ResendAsync(A, repeat.Advised)).Code.Should().Be(1);
 
@@ -254,7 +226,8 @@ public sealed class SendTests : IAsyncLifetime
         raced.OnHop = hop => Task.WhenAll(lose(hop), hop.IsPost ? A.HearMempoolAsync(B) : Task.CompletedTask);
         (await _world.SendAsync(raced, 7, "rent")).Code.Should().Be(losesFirst ? 3 : 1);
 
-        (await _world.SendAsync(A, 8, "rent")).Code.Should().Be(losesFirst ? 1 : 0);
+        // The payment of the folder's copy makes every new key a question.
+        (await _world.AllowingAsync(() => _world.SendAsync(A, 8, "rent"))).Code.Should().Be(losesFirst ? 1 : 0);
     }
 
     [Fact]
@@ -328,27 +301,6 @@ public sealed class SendTests : IAsyncLifetime
         (await _world.SendAsync(A, 8)).Code.Should().Be(0);
     }
 
-    [Fact]
-    public async Task A_new_key_warns_if_the_store_lacks_a_later_payment()
-    {
-        await PayAsync(1, "first");
-        string backup = _world.CopyData();
-        CommandRun forgotten = await PayAsync(7, "rent");
-        forgotten.Warnings.Should().BeEmpty();
-        _world.Data = backup;
-
-        (await PayAsync(2, key: null)).Warnings.Should().BeEmpty();
-        (await PayAsync(7, "rent")).Warnings.Should().Match($"Warning: *{forgotten.Sent}*pays again*");
-        (await PayAsync(3, "food")).Warnings.Should().BeEmpty();
-
-        async Task<CommandRun> PayAsync(int coins, string? key)
-        {
-            CommandRun run = await _world.SendAsync(A, coins, key);
-            await A.MineAsync();
-            return run;
-        }
-    }
-
     [Theory]
     [InlineData(9, true)]
     [InlineData(10, false)]
@@ -372,7 +324,8 @@ public sealed class SendTests : IAsyncLifetime
 
         Directory.Move(folder, $"{folder}.old");
 
-        (await _world.SendAsync(A, 8, "food")).Code.Should().Be(0);
+        (await _world.SendAsync(A, 7, "rent")).IsQuestion.Should().BeTrue();
+        (await _world.AllowingAsync(() => _world.SendAsync(A, 8, "food"))).Code.Should().Be(0);
     }
 
     [Fact]

@@ -99,7 +99,9 @@ internal sealed class WalletSimulation(WalletWorld world, Random random, bool fo
 
     private async Task EnterAsync(Purpose purpose)
     {
-        CommandRun run = await DisturbAsync(purpose, connection => CommandAsync(purpose, connection, random.Next(3)));
+        Task<CommandRun> Attempt() => DisturbAsync(purpose, node => CommandAsync(purpose, node, random.Next(3)));
+        CommandRun run = await Attempt();
+        run = run.IsQuestion ? await world.AllowingAsync(Attempt) : run;
 
         // An error that names no transaction invites the user to try again, and a key always does.
         bool invitesRetry = run.Error.Length > 0 && run.Sent is null && !run.NamesTransaction;
@@ -139,7 +141,7 @@ internal sealed class WalletSimulation(WalletWorld world, Random random, bool fo
         await _rules.CheckOutcomeAsync(connection, run.Outcome, run.Txid);
         if (run.Advised is { } id)
         {
-            _advice.Add(() => ResendAsync(purpose, id));
+            _advice.Add(() => ResendAsync(run.IsQuestion ? null : purpose, id));
         }
 
         return run;
@@ -173,7 +175,8 @@ internal sealed class WalletSimulation(WalletWorld world, Random random, bool fo
         for (int i = 0; i < runs.Length; i++)
         {
             await _rules.NoteAsync(purposes[i], connections[i], runs[i]);
-            _rules.Require(!runs[i].Error.Contains("in the mempool"), $"two sends collided: {runs[i].Error}");
+            bool hasCollided = !runs[i].IsQuestion && runs[i].Error.Contains("in the mempool");
+            _rules.Require(!hasCollided, $"two sends collided: {runs[i].Error}");
         }
     }
 

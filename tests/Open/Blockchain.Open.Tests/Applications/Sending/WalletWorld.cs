@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Blockchain.Host;
 using Blockchain.Host.Http;
+using Blockchain.Open.Applications;
 using Blockchain.Open.Applications.Checks;
 using Blockchain.Open.Applications.Records;
 using Blockchain.Open.Applications.Voting;
@@ -26,6 +27,8 @@ internal sealed partial record CommandRun(int Code, string Output, string Warnin
 
     /// <summary>The transaction that its error says to resend; null for none.</summary>
     public string? Advised => Find(ResendId(), Error);
+
+    public bool IsQuestion => Error.Contains("add --allow-similar");
 
     public bool NamesTransaction => Error.Split(' ').Any(word => word.Length == 64);
 
@@ -70,6 +73,8 @@ internal sealed class WalletWorld : IAsyncDisposable
     public TimeProvider? Time { get; set; }
 
     public CancellationToken Interrupt { get; set; }
+
+    public Questions Questions { get; set; } = new([]);
 
     public KeyFolder Wallets => new(_folder.File("wallets"), "wallet");
 
@@ -137,6 +142,15 @@ internal sealed class WalletWorld : IAsyncDisposable
         to.Open(), new NetworkPin(), new VoterKeys(new KeyFolder(_folder.File("voters"), "voter's key"), null),
         new VoteOptions("board", depth, Timeout, Data, null), Context(warn ?? (_ => { })));
 
+    /// <summary>Runs a command with <c>--allow-similar</c>.</summary>
+    public async Task<CommandRun> AllowingAsync(Func<Task<CommandRun>> command)
+    {
+        Questions = new(["--allow-similar"]);
+        CommandRun run = await command();
+        Questions = new([]);
+        return run;
+    }
+
     public async Task<CommandRun> RunAsync(Func<TextWriter, OutboxContext, Task<int>> command)
     {
         using StringWriter output = new();
@@ -171,7 +185,8 @@ internal sealed class WalletWorld : IAsyncDisposable
         _folder.Dispose();
     }
 
-    private OutboxContext Context(Action<string> warn) => new(Data, warn) { Time = Time ?? new HastyTime() };
+    private OutboxContext Context(Action<string> warn) =>
+        new(Data, warn) { Time = Time ?? new HastyTime(), Questions = Questions };
 
     private Task<CommandRun> QueryAsync(bool asJson, Connection[] nodes, Func<WalletQueries, Uri[], Task<int>> query)
     {

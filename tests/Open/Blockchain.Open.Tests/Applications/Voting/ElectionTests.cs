@@ -134,38 +134,60 @@ public sealed class ElectionTests : IAsyncLifetime, IDisposable
     [InlineData("bo ard\u200b", true)]
     [InlineData("board", false)]
     [InlineData("colors", false)]
-    public async Task A_script_is_warned_about_a_mistyped_election(string name, bool isWarned)
+    public async Task A_script_cannot_vote_in_a_mistyped_election(string name, bool isRefused)
     {
         await _chain.MineAsync(_chain.Opening("red"));
 
-        Run first = await VoteAsync("a ann red", name);
-        Run second = await VoteAsync("a ben red", name);
+        Run first = await VoteAsync("a ann red", name, answers: "--allow-similar");
+        Run second = await VoteAsync("a ben red", name, answers: "--yes");
 
-        foreach (Run run in (Run[])[first, second])
-        {
-            run.Code.Should().Be(0);
-            run.Errors.Should().MatchRegex(isWarned ? "^Warning: election .* is separate from 'board'.$" : "^$");
-        }
+        (first.Code, second.Code).Should().Be((isRefused ? 1 : 0, 0));
+        first.Output.Should().Match(isRefused ? "No vote was cast.*separate from 'board'.*add --yes." : "Vote added*");
+        (await _chain.Api.GetElectionAsync(name, default)).Ballots.Should().Be(isRefused ? 1 : 2);
     }
 
     [Fact]
-    public async Task A_ballot_for_an_election_of_another_network_gets_a_warning()
+    public async Task A_ballot_for_an_election_of_another_network_is_refused()
     {
         new ElectionPin(_data.Path, "board", null).Remember(FakeNode.Network, new string('7', 64));
 
-        (await VoteAsync("a ann red")).Errors.Should().Be(
-            "Warning: this machine saw 'board' opened, but network 'node tests' does not have it.");
+        (await VoteAsync("a ann red")).Output.Should().StartWith(
+            "No vote was cast. This machine saw 'board' opened, but network 'node tests' does not have it.");
     }
 
     [Fact]
-    public async Task Look_alikes_get_a_warning_and_a_note_in_the_tally()
+    public async Task A_script_cannot_cast_look_alikes_and_casts_the_rest()
     {
-        Run run = await VoteAsync("a ann red; a Ann red; a ann\u200b Red; a anne red; d");
+        Run run = await VoteAsync("a ann red; a Ann red; a ann\u200b Red; a anne red", answers: "--yes");
 
-        run.Errors.Split('\n').Should().Equal(
-            "Warning: voter 'Ann' looks like 'ann', who has voted already.",
-            @"Warning: voter 'ann\u200b' looks like 'ann', who has voted already; choice 'Red' looks like 'red', but "
-                + "is counted separately.");
+        run.Code.Should().Be(1);
+        run.Output.Split('\n')[1..3].Should().Equal(
+            "No vote was cast. Voter 'Ann' looks like 'ann', who has voted already. If the names are meant to differ, "
+                + "add --allow-similar.",
+            @"No vote was cast. Voter 'ann\u200b' looks like 'ann', who has voted already. Choice 'Red' looks like "
+                + "'red', but would be counted separately. If the names are meant to differ, add --allow-similar.");
+        (await _chain.Api.GetElectionAsync("board", default)).Voters.Should().BeEquivalentTo("ann", "anne");
+    }
+
+    [Theory]
+    [InlineData("y", "", 0)]
+    [InlineData("", "", 1)]
+    [InlineData("q", "--strict", 1)]
+    public async Task A_person_is_asked_about_a_look_alike(string next, string option, int code)
+    {
+        Run run = await VoteAsync($"a ann red\na Ann red\n{next}\n", answers: option, isAttended: true);
+
+        run.Code.Should().Be(code);
+        run.Errors.Should().Be(option is "" ? "Warning: Voter 'Ann' looks like 'ann', who has voted already." : "");
+        (await _chain.Api.GetElectionAsync("board", default)).Ballots.Should().Be(2 - code);
+    }
+
+    [Fact]
+    public async Task Allowed_look_alikes_get_a_note_in_the_tally()
+    {
+        Run run = await VoteAsync("a ann red; a Ann red; a ann\u200b Red; a anne red; d", answers: "--allow-similar");
+
+        run.Code.Should().Be(0);
         run.Output.Should().Contain("these choices look alike, but are counted separately: 'red', 'Red'\n")
             .And.Contain(@"these voters look alike, but are counted separately: 'ann', 'Ann', 'ann\u200b'" + "\n");
         VoteText.ToJson("board", await _chain.Api.GetElectionAsync("board", default))
@@ -177,14 +199,16 @@ public sealed class ElectionTests : IAsyncLifetime, IDisposable
         new VoteOptions(election, 1, TimeSpan.FromSeconds(30), _data.Path, id),
         new OutboxContext(_data.Path, errors.WriteLine));
 
-    private async Task<Run> VoteAsync(string commands, string election = "board", string? id = null)
+    private async Task<Run> VoteAsync(
+        string commands, string election = "board", string? id = null, string answers = "", bool isAttended = false)
     {
         using StringReader input = new(commands);
         using StringWriter output = new() { NewLine = "\n" };
         using StringWriter errors = new() { NewLine = "\n" };
         LineConsole console = new(input, output, errors, showsPrompts: false);
-        int code = await _chain.MineUntilAsync(
-            new VoteDialogue(Session(election, id, errors), console, asJson: false).RunAsync(default));
+        VoteDialogue dialogue =
+            new(Session(election, id, errors), console, asJson: false) { Answers = [answers], IsAttended = isAttended };
+        int code = await _chain.MineUntilAsync(dialogue.RunAsync(default));
         return new Run(code, output.ToString().TrimEnd(), errors.ToString().TrimEnd());
     }
 

@@ -34,20 +34,6 @@ public sealed class TerminalConsoleTests : IDisposable
         terminal.Screen.Raw.Should().Contain("Enter the id of a\r\nvoter:\r\n").And.Contain("> 17");
     }
 
-    [Theory]
-    [InlineData("y\r", true)]
-    [InlineData("\r", false)]
-    [InlineData("a\r", false)]
-    public async Task A_doubtful_ballot_needs_a_yes(string typed, bool isCast)
-    {
-        using FakeTerminal terminal = new();
-        Task<bool> answer = new TerminalConsole(terminal, null).ConfirmAsync("Warning: look-alike.", _patience.Token);
-        terminal.Type(typed);
-
-        (await answer).Should().Be(isCast);
-        terminal.Screen.Raw.Should().Contain("Warning: look-alike.").And.Contain("Cast this ballot anyway?");
-    }
-
     [Fact]
     public async Task Ctrl_C_ends_a_wait_and_not_the_dialogue()
     {
