@@ -80,6 +80,8 @@ internal sealed class ClubRun : IDisposable
 
     public long NowMs => _network.NowMs;
 
+    public IReadOnlyCollection<Transfer> Held => Client.Process.Held;
+
     private TestClient Client => _network.Clients[Club - 1];
 
     public void Dispose() => _folder.Dispose();

@@ -32,14 +32,15 @@ public sealed class CopyModelTests
     [Theory]
     [InlineData("Prompt collect ann 2 --key ann-may", Situation.Downloading)]
     [InlineData("Prompt collect --owed bob-may", Situation.Downloading)]
-    [InlineData("Script collect --owed --strict", Situation.CutOff)]
-    [InlineData("Script collect ann 2 --key ann-may --strict", Situation.CutOff)]
+    [InlineData("Script collect --owed", Situation.CutOff)]
+    [InlineData("Script collect ann 2 --key ann-may", Situation.CutOff)]
+    [InlineData("Script collect ann 2 --key ann-may --allow-similar", Situation.CutOff)]
     [InlineData("Script collect dues.csv", Situation.CutOff)]
     [InlineData("Http POST /owed/collect {}", Situation.Unaware)]
     [InlineData("Http GET /transfers?key=big", Situation.Downloading)]
     [InlineData("Http GET /transfers?key=0017", Situation.Forked)]
     [InlineData("Http GET /transfers?key=big", Situation.OtherLedger)]
-    [InlineData("Script collect --owed --strict", Situation.Diverged)]
+    [InlineData("Script collect --owed", Situation.Diverged)]
     [InlineData("Script statement", Situation.OneShot)]
     [InlineData("Script cancel big", Situation.OneShot)]
     internal Task The_riskiest_requests_get_more_histories(string request, Situation situation) => Task.Run(async () =>
@@ -101,6 +102,11 @@ public sealed class CopyModelTests
 
         answering.IsCompleted.Should().BeTrue("every wait has a limit");
         Answer answer = await answering;
+        if (club.Held.Count > 0)
+        {
+            await CheckHoldAsync(club, situation, request, answer);
+            return;
+        }
 
         // A request that went out before the client had caught up can no longer be withdrawn.
         bool trustsLink = situation is Situation.Unaware or Situation.Restored;
@@ -129,6 +135,17 @@ public sealed class CopyModelTests
         }
     }
 
+    /// <summary>Only a prompt takes an order before the copy has the account's earlier payments, which then look like
+    /// those of another device.</summary>
+    private static async Task CheckHoldAsync(ClubRun club, Situation situation, Request request, Answer answer)
+    {
+        (situation, request.Adapter).Should().Be((Situation.Downloading, Adapter.Prompt));
+        (answer.IsPending || answer.Body.Contains("held for review")).Should().BeTrue(answer.Body);
+        await club.Session.SendHeldAsync(club.Held.Single().Id);
+        club.Settle();
+        CheckMoney(club, request, isInWindow: false).Should().BeTrue("its owner can still send it");
+    }
+
     private static bool HasFault(Situation situation) => situation is not (Situation.Current or Situation.OneShot);
 
     private static long AnswerTimeWhenCutOff(int seed, Request request, int limitMs)
@@ -155,7 +172,7 @@ public sealed class CopyModelTests
             (hasRetry && request.IsStrict).Should().BeFalse("a strict retry needs a current copy");
         }
 
-        bool isSingle = request.Text is "t cy 1" or "withdraw 1" or "collect bob 1 --key new --strict";
+        bool isSingle = request.Text is "t cy 1" or "withdraw 1" or "collect bob 1 --key new";
         if (situation == Situation.CutOff && request.Adapter == Adapter.Prompt && isSingle)
         {
             queued.Should().ContainSingle("a single transfer is queued offline");

@@ -53,11 +53,12 @@ public sealed class CutOffClubTests : IAsyncLifetime
     [Fact]
     public async Task A_queued_list_loses_only_the_row_that_was_paid_by_hand_which_can_still_be_collected()
     {
-        Task<string> job = _club.ScriptAsync("collect --owed", exit: 1);
+        using HttpClient http = Connect();
+        Task<HttpResponseMessage> job = http.PostAsJsonAsync("/owed/collect", new { strict = false });
         await ReconnectAsync(pending: 2);
 
-        (await job).Should().Match("*SUCCESS (ann has sent you 1.00*bob-may*HELD*3.00 in all*owed forgive*")
-            .And.NotContain("local");
+        (await (await job).Content.ReadAsStringAsync()).Should()
+            .Match("*SUCCESS*ann has sent you 1.00*HELD*3.00 in all*").And.NotContain("local");
         (await _bob.ScriptAsync("balance")).Should().Contain("7.00");
         (await _club.ScriptAsync("collect --owed bob-may")).Should().Contain("1 SUCCESS");
     }
@@ -65,8 +66,7 @@ public sealed class CutOffClubTests : IAsyncLifetime
     [Fact]
     public async Task A_withdrawn_retry_is_explained_to_every_caller_and_is_gone_after_a_restart()
     {
-        using HttpClient http = new() { BaseAddress = _club.Address };
-        http.DefaultRequestHeaders.Authorization = new("Bearer", File.ReadAllLines(Path.Combine(Folder, "token"))[0]);
+        using HttpClient http = Connect();
         http.DefaultRequestHeaders.Add("Prefer", "wait=0");
         (await http.GetAsync("/owed")).Headers.GetValues("Local-Copy").Should().Equal("stale");
         HttpResponseMessage queued = await http.PostAsJsonAsync(
@@ -87,7 +87,7 @@ public sealed class CutOffClubTests : IAsyncLifetime
     {
         await _club.ScriptAsync("owed forgive ann-may; owed forgive bob-may");
 
-        (await _club.ScriptAsync("collect --owed --strict")).Should().ContainAll(OwedText.Nothing, "local copy");
+        (await _club.ScriptAsync("collect --owed")).Should().ContainAll(OwedText.Nothing, "local copy");
     }
 
     [Fact]
@@ -113,7 +113,8 @@ public sealed class CutOffClubTests : IAsyncLifetime
     {
         List<string> lines = [];
         ClientApplication app = _club.Application;
-        await app.PlaceAsync(MoneyOrder.Collection("bob", "3") with { Key = "bob-may" }, app.Wait(null, TimeSpan.Zero));
+        Order retry = MoneyOrder.Collection("bob", "3") with { Key = "bob-may", IsStrict = false };
+        await app.PlaceAsync(retry, app.Wait(null, TimeSpan.Zero));
 
         await new Farewell(_club.Session, TimeProvider.System, lines.Add).TellAsync();
 
@@ -131,6 +132,13 @@ public sealed class CutOffClubTests : IAsyncLifetime
 
         reader.Service.HasSentJoin.Should().BeFalse();
         DownloadMark.Read(Folder).Should().BeNull();
+    }
+
+    private HttpClient Connect()
+    {
+        HttpClient http = new() { BaseAddress = _club.Address };
+        http.DefaultRequestHeaders.Authorization = new("Bearer", File.ReadAllLines(Path.Combine(Folder, "token"))[0]);
+        return http;
     }
 
     private async Task ReconnectAsync(int pending)

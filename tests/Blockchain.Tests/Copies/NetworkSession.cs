@@ -103,9 +103,9 @@ internal sealed class NetworkSession : IClientSession, IClientInternals, ISyncTa
     {
         while (_untold.TryDequeue(out ClientEvent? happened))
         {
-            if (SubmitResult.EndOf(happened) is { } id)
+            if (SubmitResult.EndOfWait(happened) is { } id)
             {
-                _ends.GetValueOrDefault(id)?.SetResult(happened);
+                _ends.GetValueOrDefault(id)?.TrySetResult(happened);
             }
         }
     }

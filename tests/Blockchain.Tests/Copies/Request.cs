@@ -37,10 +37,10 @@ internal sealed record Request(Adapter Adapter, string Text)
         "clock", "peers", "delay club 1s", "trace", "log", "help", "clear", "exit", "cancel big", "t cy 1",
         "t cy 11 --key big", "t cy 12 --dry-run", "withdraw 1", $"refund {ClubRun.Gift} 1", "allow ann 1",
         "guardians 1 ann", "display-name Club", "approve correction 3", "pay bills.csv", "pay bills.csv --atomic",
-        "pay bills.csv --dry-run", "collect ann 1", "collect bob 1 --key new --strict",
-        $"send {ClubRun.Gift}",
+        "pay bills.csv --dry-run", "collect ann 1", "collect bob 1 --key new",
+        $"send {ClubRun.Gift}", "collect ann 2 --key ann-may --allow-similar",
         .. from what in new[] { "ann 2 --key ann-may", "dues.csv", "--owed", "--owed bob-may" }
-           from option in new[] { "", " --strict", " --dry-run" }
+           from option in new[] { "", " --dry-run" }
            select $"collect {what}{option}",
     ];
 
@@ -74,8 +74,7 @@ internal sealed record Request(Adapter Adapter, string Text)
 
     public bool IsList => Has(".csv", "--owed", "/owed/collect", "'transfers'");
 
-    public bool IsStrict =>
-        Has("--strict", "/page/") || (Has("/collections {", "/owed/collect") && !Has("'strict':false", "'row'"));
+    public bool IsStrict => Has("collect") && !Overrides && !Has("'strict':false", "--allow-similar");
 
     public bool Overrides => Has("--owed bob", "'row'");
 

@@ -16,7 +16,7 @@ public sealed class PaymentAdviceTests
     [Theory]
     [InlineData("bob,1,0017,june", "Use that memo, or a new key", "bob,1,b,june", "")]
     [InlineData("bob,2,0017,may", "Another key would pay this one as well", "bob,2,b,may", "")]
-    [InlineData("bob,1,17,may", "Use the original, or allow similar", "bob,1,17,may", "--allow-similar")]
+    [InlineData("bob,1.00,17,may", "Use the original, or allow similar", "bob,1.00,17,may", "--allow-similar")]
     [InlineData("bob,1,00\u200d17,may", "Use the original key, or a clearly different", "bob,1,b,may", "")]
     public async Task The_original_row_pays_nothing_and_the_way_to_pay_again_pays_once(
         string refused, string advice, string again, string options)
@@ -29,7 +29,8 @@ public sealed class PaymentAdviceTests
         (await alice.PayAsync(Original)).Exit.Should().Be(0);
         alice.Recorded.Should().Equal("2|1.00|0017|may");
 
-        (await alice.PayAsync($"{Header}{again}\n", options)).Exit.Should().Be(0);
+        (int exit, string output) = await alice.PayAsync($"{Header}{again}\n", options);
+        exit.Should().Be(0, output);
         alice.Recorded.Should().HaveCount(2);
     }
 

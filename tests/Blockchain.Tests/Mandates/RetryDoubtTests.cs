@@ -14,7 +14,8 @@ public sealed class RetryDoubtTests
     {
         await using Club club = await StartAsync(memo, sent);
 
-        string output = await club.RunAsync("club", Retry(memo), exit: isHeld ? 1 : 0, json: true);
+        (await club.RunAsync("club", Retry(memo), exit: 1)).Contains("add --allow-similar").Should().Be(!isHeld);
+        string output = await club.RunAsync("club", $"{Retry(memo)} --allow-similar", isHeld ? 1 : 0, json: true);
 
         output.Should().Contain(isHeld ? "collection-held" : "warning: this may have been paid by hand");
         (await club.Site.BalancesAsync()).Should().EndWith(isHeld ? "ann 5.00" : "ann 0.50");
@@ -33,12 +34,16 @@ public sealed class RetryDoubtTests
     }
 
     [Fact]
-    public async Task Any_other_transfer_is_a_doubt()
+    public async Task Any_other_transfer_is_a_question()
     {
         await using Club club = await StartAsync("dues", "t club 1");
 
-        (await club.RunAsync("club", $"{Retry("dues")} --strict", exit: 1, json: true))
-            .Should().ContainAll("collection-held", "ann has sent you 1.00");
+        foreach (string option in (string[])["", "--yes", "--dry-run"])
+        {
+            (await club.RunAsync("club", $"{Retry("dues")} {option}", exit: 1, json: true))
+                .Should().ContainAll("collection-held", "ann has sent you 1.00");
+        }
+
         (await club.Api("club").Awaiting(api => api.CollectAsync(new("ann", "4.50", "dues"), "may"))
             .Should().ThrowAsync<Refit.ApiException>()).Which.Content.Should().Contain("collection-held");
         (await club.RunAsync("club", Retry("dues"), exit: 1, answer: "n"))
@@ -47,6 +52,20 @@ public sealed class RetryDoubtTests
         await club.RunAsync("club", Retry("dues"), answer: "y");
 
         (await club.Site.BalancesAsync()).Should().EndWith("ann 3.50");
+    }
+
+    [Theory]
+    [InlineData("collect --owed may", "ann 4.50")]
+    [InlineData("owed forgive may; collect ann 3.50 --key rest", "ann 5.50")]
+    public async Task Each_way_out_of_the_question_collects_once(string advised, string balance)
+    {
+        await using Club club = await StartAsync("dues", "t club 1");
+        (await club.RunAsync("club", Retry("dues"), exit: 1)).Should().ContainAll("owed forgive KEY", "--owed KEY");
+
+        await club.RunAsync("club", advised);
+        await club.TryAsync("club", $"{Retry("dues")} --allow-similar");
+
+        (await club.Site.BalancesAsync()).Should().EndWith(balance);
     }
 
     [Theory]

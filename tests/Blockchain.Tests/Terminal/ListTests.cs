@@ -85,7 +85,7 @@ public sealed class ListTests : IDisposable
         Write(head);
         (await RunAsync($"pay '{_file}'")).Output.Should().Match(fault);
         File.WriteAllBytes(_file, Encoding.Latin1.GetBytes("to,amount,key,memo\n2,1,a,M\u0081ller"));
-        (await RunAsync($"pay '{_file}'")).Output.Should().Contain("it is not UTF-8");
+        (await RunAsync($"pay '{_file}'")).Output.Should().Contain("line 2 is not UTF-8");
         (await RunAsync("pay nowhere.csv")).Output.Should().StartWith("nowhere.csv cannot be paid: ");
         (await RunAsync("pay .")).Output.Should().StartWith(". cannot be paid: it is a folder.");
     }

@@ -49,7 +49,7 @@ public abstract record Command
     {
         Transfer transfer => Requirement.Transfer.OrDryRun(transfer.DryRun),
         Place place => place.Order.Requirement.OrDryRun(place.DryRun),
-        SendHeld => Requirement.Transfer,
+        SendHeld => Requirement.ResolvedOrder,
         Pay pay => Requirement.List.OrDryRun(pay.DryRun),
         CollectOwed retry => Requirement.Retry.OrDryRun(retry.DryRun),
         Balance or Balances => Requirement.Balance,

@@ -74,15 +74,17 @@ internal sealed class OrderQuestions(Operation op, Action<string>? notice, Comma
         }
 
         string booking = $"{wording.Of(transfer)}{Replies.Details(transfer)}";
-        string[] causes = [.. new[] { reading, similar?.Message }.OfType<string>()];
         if ((reading is null ? OnSimilar : OnReading) == QuestionAction.Ask)
         {
-            causes.Concat(plan.Warnings).Select(line => $"warning: {line}").Append(booking).ToList()
+            // The preview of a held collection already says why, without the commands that a script needs.
+            string?[] reasons = [reading, similar?.Code == RejectionCode.CollectionHeld ? null : similar?.Message];
+            reasons.OfType<string>().Concat(plan.Warnings).Select(line => $"warning: {line}").Append(booking).ToList()
                 .ForEach(line => notice?.Invoke(line));
             return Confirmation.Needed("the command was not confirmed; nothing was booked.");
         }
 
         notice?.Invoke(booking);
+        string causes = string.Join(" Also, ", new[] { reading, similar?.Message }.OfType<string>());
         string remedy = (reading, similar) switch
         {
             (_, null) => $"To book it as it is read, add {QuestionPolicy.YesOption}.",
@@ -90,7 +92,7 @@ internal sealed class OrderQuestions(Operation op, Action<string>? notice, Comma
             _ => $"If it is read correctly and is another payment, add {QuestionPolicy.YesOption} "
                 + $"{QuestionPolicy.SimilarOption}.",
         };
-        return Replies.Of(new Rejection(
-            similar?.Code ?? RejectionCode.Refused, $"{string.Join(" Also, ", causes)} Nothing was booked. {remedy}"));
+        return Replies.Of(
+            new Rejection(similar?.Code ?? RejectionCode.Refused, $"{causes} Nothing was booked. {remedy}"));
     }
 }
