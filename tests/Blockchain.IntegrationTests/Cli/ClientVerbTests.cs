@@ -51,7 +51,8 @@ public sealed class ClientVerbTests : IAsyncLifetime
             await ProcessRunner.RunAsync(_data, input, commands is null ? client : [.. client, "-c", commands]);
 
         (result.ExitCode, result.Errors.Contains("Add --name")).Should().Be((2, true), result.ToString());
-        (await RunAsync("a", "balance all")).Lines.Where(line => line.Contains(" 10.00")).Should().HaveCount(accounts);
+        (await RunAsync("a", "balance all")).Lines.Where(line => line.Contains(" 10.00") && !line.Contains("total"))
+            .Should().HaveCount(accounts);
     }
 
     [Fact]

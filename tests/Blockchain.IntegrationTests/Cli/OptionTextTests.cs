@@ -95,9 +95,8 @@ public sealed class OptionTextTests
         (await DepositAsync("--key", "/?", "--", "-half again")).Should()
             .Match("exit 0*memo \"-half again\"   key /?*balance 10.00*");
         (await DepositAsync("--memo=--dry-run")).Should().Match("exit 0*memo \"--dry-run\"*balance 15.00*");
-        (await DepositAsync("--key", "--json", "dues")).Should()
-            .Match("exit 0*\"balance\":\"20.00\"*warning: --key is followed by another option*");
-        (await DepositAsync("--key", "dues", "--json")).Should().Match("exit 0*\"changed\":false*");
+        (await DepositAsync("--key", "--json", "dues")).Should().Match("exit 2*--key needs a value*");
+        (await DepositAsync("--key", "dues", "--json")).Should().Match("exit 0*\"balance\":\"20.00\"*");
 
         async Task<string> DepositAsync(params string[] words) =>
             $"{await ProcessRunner.RunAsync(data, ["admin", "deposit", "ann", "5", .. words])}";

@@ -9,7 +9,8 @@ namespace Blockchain.Tests.Guidance;
 public sealed class PaymentOperatorAdviceTests
 {
     [Theory]
-    [InlineData("--key inv-1 --date 2024-05-01", "different deposit, give it a new key", "--key b --date 2024-05-01")]
+    [InlineData("--key inv-1 --date 2024-05-01", "give it a new key", "--key b --date 2024-05-01 --allow-similar")]
+    [InlineData("--key b --date 2024-05-01", "add --allow-similar", "--key b --date 2024-05-01 --allow-similar")]
     [InlineData("--key inv-1 --memo cash", "Use a new key only for a second", "--key b --memo cash")]
     [InlineData("--key INV-1", "Use that key, or add --allow-similar", "--key INV-1 --allow-similar")]
     [InlineData("--key in\u200dv-1", "Use that key, or a clearly different one", "--key b")]
@@ -32,7 +33,7 @@ public sealed class PaymentOperatorAdviceTests
 
     [Theory]
     [InlineData("name,amount,date\nann,5,2024-05-01\n", false)]
-    [InlineData("name,amount\nann,5\n", true)]
+    [InlineData("name,amount\nann,5\n", false)]
     [InlineData("name,amount,date\nann,5,2024-05-02\n", true)]
     public async Task Another_download_under_a_new_prefix_books_only_its_new_rows(string first, bool hasOtherDate)
     {
@@ -41,9 +42,9 @@ public sealed class PaymentOperatorAdviceTests
         await site.ImportAsync("name,balance\nann,0\n");
         await DepositAsync(first, "--key", "a");
         (await Record.ExceptionAsync(() => DepositAsync(Download, "--key", "a")))
-            .Message.Should().Match("*a new prefix with --strict*remove*booked with another date or none*");
+            .Message.Should().Match("*a new prefix*remove*booked with another date*");
 
-        await DepositAsync(hasOtherDate ? New : Download, "--key", "b", "--strict");
+        await DepositAsync(hasOtherDate ? New : Download, "--key", "b");
 
         (await site.BalancesAsync()).Should().Be("ann 10.00");
 
