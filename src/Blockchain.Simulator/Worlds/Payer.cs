@@ -15,6 +15,9 @@ internal sealed class Payer(World world, SimulatedClient client, int gapMs)
 
     public SimulatedClient Client => client;
 
+    /// <summary>Null for the first other account.</summary>
+    public int? Payee { get; init; }
+
     public bool IsDone => _remaining == 0;
 
     /// <summary>When the user asked for the current payment; null between payments.</summary>
@@ -50,7 +53,7 @@ internal sealed class Payer(World world, SimulatedClient client, int gapMs)
         bool isReady = client.Follows ? process.Ledger.Find(process.Id) is not null : process.IsReadyToPay;
         if (!IsSubmitted && isReady)
         {
-            world.Users.Pay(client, process.Id == 1 ? 2 : 1, new Money(1));
+            world.Users.Pay(client, Payee ?? (process.Id == 1 ? 2 : 1), new Money(1));
             IsSubmitted = process.Pending.Count > 0;
         }
 

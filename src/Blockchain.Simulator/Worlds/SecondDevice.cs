@@ -9,6 +9,9 @@ internal sealed class SecondDevice(World world, Prng random)
 {
     private const int TimeoutMs = 60_000;
 
+    // A payment to a closed account aborts, and then rightly holds nothing.
+    private readonly int _payee = world.Bank.Process!.Ledger.Accounts.First(account => !account.IsClosed).Id;
+
     private LedgerState Ledger => world.Bank.Process!.Ledger;
 
     public void Run()
@@ -45,7 +48,7 @@ internal sealed class SecondDevice(World world, Prng random)
 
     private void Pay(SimulatedClient client)
     {
-        Payer payer = new(world, client, gapMs: 0);
+        Payer payer = new(world, client, gapMs: 0) { Payee = _payee };
         payer.Pay(1);
         Await(() => payer.IsDone, $"{client.Name} cannot pay in a quiet group");
     }
@@ -61,7 +64,7 @@ internal sealed class SecondDevice(World world, Prng random)
     private TransferId Strand(SimulatedClient client)
     {
         world.Bank.Kill("it is switched off");
-        world.Users.Pay(client, client.Id == 1 ? 2 : 1, new Money(1));
+        world.Users.Pay(client, _payee, new Money(1));
         TransferId id = client.Process!.Pending.Single().Id;
         Await(() => world.Users.Transfers[id].Accepted, $"{id} is not stored");
         client.Kill("the first device is switched off");
