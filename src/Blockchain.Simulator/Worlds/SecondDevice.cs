@@ -5,12 +5,10 @@ namespace Blockchain.Simulator.Worlds;
 
 /// <summary>A transfer is left pending on one disk, and its owner pays it from a second disk with the same key. The
 /// first must then not send it unless the owner says so, however often it crashes while it catches up.</summary>
-internal sealed class SecondDevice(World world, Prng random)
+/// <param name="payee">An open account: a payment that aborts rightly holds nothing.</param>
+internal sealed class SecondDevice(World world, Prng random, int payee)
 {
     private const int TimeoutMs = 60_000;
-
-    // A payment to a closed account aborts, and then rightly holds nothing.
-    private readonly int _payee = world.Bank.Process!.Ledger.Accounts.First(account => !account.IsClosed).Id;
 
     private LedgerState Ledger => world.Bank.Process!.Ledger;
 
@@ -48,7 +46,7 @@ internal sealed class SecondDevice(World world, Prng random)
 
     private void Pay(SimulatedClient client)
     {
-        Payer payer = new(world, client, gapMs: 0) { Payee = _payee };
+        Payer payer = new(world, client, gapMs: 0) { Payee = payee };
         payer.Pay(1);
         Await(() => payer.IsDone, $"{client.Name} cannot pay in a quiet group");
     }
@@ -64,7 +62,7 @@ internal sealed class SecondDevice(World world, Prng random)
     private TransferId Strand(SimulatedClient client)
     {
         world.Bank.Kill("it is switched off");
-        world.Users.Pay(client, _payee, new Money(1));
+        world.Users.Pay(client, payee, new Money(1));
         TransferId id = client.Process!.Pending.Single().Id;
         Await(() => world.Users.Transfers[id].Accepted, $"{id} is not stored");
         client.Kill("the first device is switched off");

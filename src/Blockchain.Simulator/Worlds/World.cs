@@ -339,10 +339,11 @@ internal sealed class World
             RunUntil(Schedule.Now + DishonestBank.DurationMs, () => false);
             deception.Finish();
         }
-        else if (hasRoom && Plan.Chosen.HasFlag(Fault.Crash) && _admission.PerMille(300))
+        else if (hasRoom && Plan.Chosen.HasFlag(Fault.Crash) && _admission.PerMille(300)
+            && Bank.Process!.Ledger.Accounts.FirstOrDefault(account => !account.IsClosed) is { } payee)
         {
             AwaitOpenAdmission();
-            new SecondDevice(this, _admission).Run();
+            new SecondDevice(this, _admission, payee.Id).Run();
         }
     }
 
