@@ -1,5 +1,4 @@
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
 
 namespace Blockchain.Simulator.Worlds;
 
