@@ -19,8 +19,14 @@ internal sealed class CallKeys(SystemTextJsonContentSerializer json, Func<object
     /// <summary>A ledger knows by the prefix that the key names no bill, and keeps no debt under it.</summary>
     public static string Create() => $"call:{Guid.NewGuid():N}";
 
-    public static void AddTo(RefitSettings settings, Func<object?, bool> needsKey) => settings.ContentSerializer =
-        new CallKeys((SystemTextJsonContentSerializer)settings.ContentSerializer, needsKey);
+    public static void AddTo(RefitSettings settings, Func<object?, bool> needsKey)
+    {
+        settings.ContentSerializer =
+            new CallKeys((SystemTextJsonContentSerializer)settings.ContentSerializer, needsKey);
+
+        // Refit copies an unbuffered body into a stream, and drops its headers.
+        settings.Buffered = true;
+    }
 
     public HttpContent ToHttpContent<T>(T item)
     {
