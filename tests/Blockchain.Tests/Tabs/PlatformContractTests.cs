@@ -1,6 +1,5 @@
 using System.Numerics;
 using System.Security.Cryptography;
-using System.Text;
 using Blockchain.Browser;
 using Blockchain.Core.Bytes;
 using Blockchain.Host.Keys;
