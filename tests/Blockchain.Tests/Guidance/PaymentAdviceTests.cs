@@ -155,9 +155,9 @@ public sealed class PaymentAdviceTests
         await club.RunAsync("ann", collect, exit: 1);
         await club.RunAsync("ben", "t ann 1; allow ann 50");
         await club.RunAsync("cem", "allow ann 50");
-        (await club.RunAsync("ann", "owed")).Should().ContainAll("'collect --owed --strict'", OwedText.HoldAdvice);
+        (await club.RunAsync("ann", "owed")).Should().ContainAll("'collect --owed' tries", OwedText.HoldAdvice);
 
-        await club.RunAsync("ann", "collect --owed --strict", exit: 1);
+        await club.RunAsync("ann", "collect --owed", exit: 1);
         await club.RunAsync("ann", remedy);
 
         (await club.RunAsync("ann", $"{collect}; owed")).Should().Contain(OwedText.Nothing);
