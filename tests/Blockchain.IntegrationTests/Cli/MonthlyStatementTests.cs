@@ -60,7 +60,8 @@ public sealed class MonthlyStatementTests : IDisposable
 
         // A slip that is entered after the statement, and rent that is withdrawn twice.
         string slip = await RunAsync(0, "admin deposit ann 30 slip --json");
-        (await FollowAsync(5, "reconcile")).Should().MatchRegex(@"\n\* .*DEPOSIT +ann +30.00 +slip\n[\s\S]*30.00 more");
+        (await FollowAsync(5, "reconcile")).Should()
+            .MatchRegex(@"\n\* .*DEPOSIT +ann +30.00 +call:\w+ +slip\n[\s\S]*30.00 more");
         await RunAsync(0, $"client --name ann -c 'refund {JsonNode.Parse(slip)!["block"]}'");
         await CompareWithHledgerAsync();
         await FollowAsync(0, "withdraw");
