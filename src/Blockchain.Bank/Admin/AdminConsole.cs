@@ -1,5 +1,5 @@
-using Blockchain.Commands;
 using Blockchain.Bank.Store;
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
 

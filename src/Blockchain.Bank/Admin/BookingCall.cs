@@ -11,10 +11,8 @@ internal static class BookingCall
 
     public const string RepeatImport = "Repeat the same command; a list is imported as a whole, and only once.";
 
-    // A history lacks a deposit that is waiting for the disk, whereas a dry run waits for it.
-    public const string CheckUnkeyed =
-        "Do not repeat it yet, not even with --key. Run it with --dry-run, and without any --expect-total, until that "
-            + "succeeds: its note says when this amount was last deposited.";
+    /// <param name="key">The key that was made up for a deposit that had none.</param>
+    public static string RepeatWith(string? key) => $"Repeat the command with --key {key}, which is booked only once.";
 
     /// <param name="advice">What is safe if the outcome is unknown; null for a request that books nothing.</param>
     public static async Task<T> SendAsync<T>(

@@ -105,7 +105,7 @@ internal sealed class DepositCommand(Arguments arguments, Money amount, AdminCon
 
     private Task<BookingDto> SendAsync(IBankAdmin bank, DepositBody deposit, CancellationToken cancel)
     {
-        string advice = arguments["--key"] is null ? BookingCall.CheckUnkeyed : BookingCall.RepeatKeyed;
+        string advice = arguments["--key"] is null ? BookingCall.RepeatWith(deposit.Key) : BookingCall.RepeatKeyed;
         return BookingCall.SendAsync(
             console.Attempt, () => bank.DepositAsync(deposit, cancel), deposit.DryRun ? null : advice, cancel);
     }

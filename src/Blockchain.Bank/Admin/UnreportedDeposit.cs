@@ -24,7 +24,7 @@ internal sealed class UnreportedDeposit(LedgerFolder folder, DepositBody deposit
     {
         if (key is not null && FindKey() == key)
         {
-            File.Delete(_path);
+            FolderOwner.Delete(_path);
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests;
 using Microsoft.Data.Sqlite;
@@ -38,14 +39,12 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
 
         // A checkpoint may have stopped the bank first.
         string said = await RunAsync("admin deposit alice 100", exit: 3);
-        said.Should().MatchRegex("outcome is unknown.*--dry-run|This attempt changed nothing");
+        said.Should().MatchRegex("outcome is unknown.*--key call:|This attempt changed nothing");
         (await _bank.WaitForExitAsync()).ToString().Should().Match("exit 1*replaced*--restored*");
-        (await RunAsync("admin deposit alice 100 --dry-run", exit: 3)).Should().Contain("an earlier one may have");
+        string retry = $"admin deposit alice 100 {Regex.Match(said, "--key call:[0-9a-f]+")}".TrimEnd();
+        (await RunAsync(retry, exit: 3)).Should().Contain("an earlier one may have");
         await RestartAsync(isRestored: true);
-        if ((await RunAsync("admin deposit alice 100 --dry-run")).Contains("has no deposit of 100.00"))
-        {
-            await RunAsync("admin deposit alice 100");
-        }
+        await RunAsync(retry);
 
         (await RunAsync(Balance)).Should().Contain("610.00");
     }

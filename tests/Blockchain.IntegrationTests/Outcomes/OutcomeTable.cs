@@ -74,7 +74,7 @@ internal static class OutcomeTable
     private static Row[] AdminRows =>
     [
         Admin("deposit $id 1 --key $id"),
-        Admin("deposit $id 1 --memo $id") with { Check = ("admin deposit $id 1 --dry-run", "last received") },
+        Admin("deposit $id 1 --memo $id") with { AfterUnknown = "admin deposit $id 1 --memo $id --key $call" },
         Admin("deposit ~/list.csv") with { Prepare = cell => WriteListAsync(cell, "to"), Entries = 2 },
         Admin("import ~/list.csv --yes") with
         {

@@ -102,7 +102,8 @@ public sealed class OutcomeTests(ITestOutputHelper output) : IDisposable
         string? retry = outcome switch
         {
             "not-applied" => row.Command,
-            "unknown" => row.AfterUnknown?.Replace("$txid", failed.Txid),
+            "unknown" => row.AfterUnknown?.Replace("$txid", failed.Txid)
+                .Replace("$call", Regex.Match($"{failed.Run}", "call:[0-9a-f]+").Value),
             _ => row.Entries > 1 ? row.Command : null,
         };
         if (outcome == "unknown" && row.Check is var (check, sign))

@@ -13,8 +13,9 @@ public sealed class ReleasedTreasurerPageTests(Chromium browser)
     [InlineData("utf-8.csv")]
     [InlineData("utf-8-bom.csv")]
     [InlineData("utf-16.csv")]
-    [InlineData("windows-1252.csv")]
-    public async Task A_download_is_read_with_the_remembered_choices_and_is_not_booked_again(string file)
+    [InlineData("windows-1252.csv", "Western European (Windows)")]
+    public async Task A_download_is_read_with_the_remembered_choices_and_is_not_booked_again(
+        string file, string? encoding = null)
     {
         using TempFolder data = new();
         new Release("0.11.0").Unpack("treasurer.tar.gz", data.Path);
@@ -27,6 +28,7 @@ public sealed class ReleasedTreasurerPageTests(Chromium browser)
         await page.PressAsync("Book a download");
 
         await page.Page.GetByLabel("CSV file").SetInputFilesAsync(data.Sub(file));
+        await (encoding is null ? Task.CompletedTask : page.SelectAsync(("Encoding", encoding)));
         await page.PressAsync("Check the file");
 
         await page.SeeAsync("5 rows: 1 left out, 4 deposited before.");

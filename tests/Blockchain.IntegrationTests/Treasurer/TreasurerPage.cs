@@ -1,6 +1,5 @@
 using System.Text;
 using Blockchain.IntegrationTests.AccountPage;
-using Microsoft.Playwright;
 
 namespace Blockchain.IntegrationTests.Treasurer;
 

@@ -60,9 +60,9 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
         await _page.SeeAsync("2 rows: 2 deposited before.");
 
         await _page.CheckDownloadAsync($"{Download}29.05.2026;__proto__;1,00;\n");
-        await _page.SeeAsync("3 rows: 1 ready, 2 skipped.");
+        await _page.SeeAsync("3 rows: 1 ready, 2 deposited before.");
         await _page.PressAsync("It is a further payment");
-        await _page.SeeAsync("3 rows: 2 ready, 1 skipped.");
+        await _page.SeeAsync("3 rows: 2 ready, 1 deposited before.");
         await _page.TypeAsync("Real money", "900");
         await _page.PressAsync("Deposit 31.00");
         await _page.SeeAsync("would not agree with the real money");

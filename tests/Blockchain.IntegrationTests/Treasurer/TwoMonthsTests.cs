@@ -202,7 +202,7 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
         await _treasurer.CheckDownloadAsync(DownloadOf(June));
         await _treasurer.SelectAsync(("DE-kai", "kai"), ("DE-lea", "lea"), ("DE-mia", "mia"), ("DE-bob2", "ann"));
         await _treasurer.PressAsync("Continue");
-        await _treasurer.SeeAsync("13 rows: 12 ready, 1 skipped.");
+        await _treasurer.SeeAsync("13 rows: 12 ready, 1 deposited before.");
         await _treasurer.PressAsync("Deposit 320.00");
         await _treasurer.SeeAsync("Deposited 320.00.");
         await CorrectAsync();

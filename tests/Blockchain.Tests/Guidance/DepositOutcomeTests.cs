@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Blockchain.Bank.Admin;
 using Blockchain.Bank.Prompt;
 using Blockchain.Bank.Service;
@@ -47,7 +48,8 @@ public sealed class DepositOutcomeTests : IAsyncLifetime, IDisposable
     public async Task A_dry_run_waits_for_an_interrupted_deposit_and_names_it()
     {
         (await TypeAsync("deposit alice 100 --dry-run")).Should().Contain("alice has no deposit of 100.00");
-        (await InterruptAsync("deposit alice 100")).Should().Match("*outcome is unknown*Do not repeat*--dry-run*");
+        string said = await InterruptAsync("deposit alice 100");
+        said.Should().Match("*outcome is unknown*Repeat the command with --key call:*");
         (await InterruptAsync("deposit alice 100 --dry-run")).Should()
             .Contain("This attempt changed nothing, but an earlier one may have.");
 
@@ -57,6 +59,7 @@ public sealed class DepositOutcomeTests : IAsyncLifetime, IDisposable
         _disk.Release();
 
         (await check).Should().Contain("alice last received 100.00 without a key in block");
+        (await TypeAsync($"deposit alice 100 {Regex.Match(said, "--key [^,]+")}")).Should().Contain("deposited before");
         (await BalanceAsync()).Should().Be("110.00");
     }
 
@@ -92,7 +95,7 @@ public sealed class DepositOutcomeTests : IAsyncLifetime, IDisposable
     {
         CliException error = await Assert.ThrowsAsync<CliException>(
             () => BookingCall.SendAsync(
-                new(), () => Task.FromException<int>(failure), BookingCall.CheckUnkeyed, default));
+                new(), () => Task.FromException<int>(failure), BookingCall.RepeatKeyed, default));
 
         error.Message.Should().Contain("The outcome is unknown").And.NotContain("try again");
         error.ExitCode.Should().Be(exit);

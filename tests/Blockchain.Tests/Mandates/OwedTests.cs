@@ -243,7 +243,7 @@ public sealed class OwedTests
         await club.RunAsync("ann", "allow club 50");
 
         (await club.RunAsync("club", "collect ann 2 --key dues-1; collect --owed", exit: 1))
-            .Should().ContainAll("resembles that of the unpaid row 'Dues-1'", "held: line 1: it seems to repeat the row");
+            .Should().ContainAll("resembles that of the unpaid row 'Dues-1'", "line 1: it seems to repeat the row");
         (await club.RunAsync("club", List(club, "ben,1,7", "to,amount,key", "pay")))
             .Should().Contain("replaces the unpaid 30.00 from ann");
         (await club.RunAsync("club", "allow ann 0 --key Dues-1")).Should().Contain("replaces the unpaid 2.00");
