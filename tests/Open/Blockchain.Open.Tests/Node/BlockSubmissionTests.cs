@@ -95,18 +95,19 @@ public sealed class BlockSubmissionTests : IDisposable
     }
 
     [Theory]
-    [InlineData("/blocks/", "hex")]
-    [InlineData("/records", "data")]
-    public async Task A_body_without_a_required_field_is_told_its_name(string route, string field)
+    [InlineData("/blocks/", """{"height":1}""", "the body lacks 'hex'")]
+    [InlineData("/records", """{"key":"k"}""", "the body lacks 'data'")]
+    [InlineData("/records", """{"height":1}""", "at $.height")]
+    public async Task A_missing_or_unknown_field_is_named(string route, string json, string expected)
     {
         await using HostedNode node = await HostedNode.StartAsync(1, _folder.Path);
         using HttpClient http = new() { BaseAddress = node.Host.Address };
-        using StringContent body = new("""{"height":1}""", null, "application/json");
+        using StringContent body = new(json, null, "application/json");
 
         using HttpResponseMessage response = await http.PostAsync(route, body);
 
         response.StatusCode.Should().Be(HttpStatusCode.BadRequest);
-        (await response.Content.ReadAsStringAsync()).Should().Contain($"the body lacks '{field}'");
+        (await response.Content.ReadAsStringAsync()).Should().Contain(expected);
     }
 
     private static string? Spoil(Block good, string fault) => fault switch
