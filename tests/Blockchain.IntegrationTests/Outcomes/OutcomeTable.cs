@@ -126,7 +126,7 @@ internal static class OutcomeTable
         new(Target.Node, "record add $id --key $id --node $url"),
         new(Target.Node, "record add $id --node $url") { AfterUnknown = Resend },
         new(Target.Node, "vote open --election $id --node $url"),
-        new(Target.Node, "vote --election $id --node $url -c a 17 red") { RefusesRepeat = true },
+        new(Target.Node, "vote --election poll-$id --node $url -c a 17 red") { RefusesRepeat = true },
         new(Target.MessagePort, "message send $id --to $host"),
     ];
 

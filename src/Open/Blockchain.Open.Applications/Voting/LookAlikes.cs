@@ -48,7 +48,10 @@ internal static partial class LookAlikes
         string[] names = election?.Txid is null ? (await node.GetInfoAsync(cancellation)).Elections ?? [] : [];
         foreach (string other in names.Where(other => other != name && IsOneEditApart(Fold(name), Fold(other))))
         {
-            if (election is null || (await node.FindElectionAsync(other, cancellation))?.Txid is not null)
+            // Names such as poll1 and poll2 are a series, unless someone took the trouble to open the other.
+            bool isSeries = WithoutDigits(name) == WithoutDigits(other);
+            if ((election is null && !isSeries)
+                || (await node.FindElectionAsync(other, cancellation))?.Txid is not null)
             {
                 return $"Election {Quote(name)} was never opened, and is separate from {Quote(other)}.";
             }
@@ -68,6 +71,8 @@ internal static partial class LookAlikes
         names.Contains(name) ? null : names.FirstOrDefault(other => Fold(other) == Fold(name));
 
     private static string Fold(string name) => Ignored().Replace(ENSNormalize.NF.NFD(name), "").ToUpperInvariant();
+
+    private static string WithoutDigits(string name) => string.Concat(name.Where(each => !char.IsAsciiDigit(each)));
 
     // Equal, or apart by one insertion, deletion, substitution or transposition.
     private static bool IsOneEditApart(ReadOnlySpan<char> left, ReadOnlySpan<char> right)

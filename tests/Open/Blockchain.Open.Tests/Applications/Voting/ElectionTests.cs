@@ -146,6 +146,17 @@ public sealed class ElectionTests : IAsyncLifetime, IDisposable
         (await _chain.Api.GetElectionAsync(name, default)).Ballots.Should().Be(isRefused ? 1 : 2);
     }
 
+    [Theory]
+    [InlineData(false, "board2", 0)]
+    [InlineData(true, "board2", 1)]
+    [InlineData(false, "bord", 1)]
+    public async Task A_number_starts_another_election_unless_the_first_was_opened(bool isOpened, string name, int code)
+    {
+        await _chain.MineAsync(isOpened ? _chain.Opening("red") : _chain.Ballot("ben", "red"));
+
+        (await VoteAsync("a ann red", name)).Code.Should().Be(code);
+    }
+
     [Fact]
     public async Task A_ballot_for_an_election_of_another_network_is_refused()
     {
