@@ -1,5 +1,6 @@
 using Blockchain.IntegrationTests.Support;
 using Blockchain.IntegrationTests.Tabs;
+using Blockchain.IntegrationTests.Treasurer;
 using Blockchain.Tests.Releases;
 using Blockchain.WebTests.Support;
 
