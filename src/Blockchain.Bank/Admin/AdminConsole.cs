@@ -24,10 +24,10 @@ internal sealed record AdminConsole(TextWriter Notices, Func<string, Task<string
     public bool IsScripted { get; init; }
 
     /// <summary>What a command does about a question. A dry run asks nothing, and ends as a script would.</summary>
-    /// <param name="answer">The option that answers it; null if none does.</param>
-    public QuestionAction ActionFor(Arguments arguments, string? answer)
+    /// <param name="answer">The option that answers it.</param>
+    public QuestionAction ActionFor(Arguments arguments, string answer)
     {
-        Attendance attendance = answer is not null && arguments.Has(answer) ? Attendance.Confirmed
+        Attendance attendance = arguments.Has(answer) ? Attendance.Confirmed
             : CanAsk && !IsScripted && !arguments.Has("--dry-run") ? Attendance.Attended
             : Attendance.Unattended;
         return new QuestionPolicy(arguments.Has(QuestionPolicy.StrictOption), attendance).Action;

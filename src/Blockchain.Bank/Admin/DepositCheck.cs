@@ -68,7 +68,7 @@ internal sealed record DepositCheck
             var (fault, account) => ("refused", $"{fault.Describe()}; {account.Name} has {account.Balance}."),
         };
 
-    private static string? DescribeReversal(LedgerState ledger, Transfer deposit)
+    public static string? DescribeReversal(LedgerState ledger, Transfer deposit)
     {
         Money remaining = ledger.FindReversible(deposit.Id)?.Remaining ?? deposit.Amount;
         string part = remaining == Money.Zero ? "all" : $"{new Money(deposit.Amount.Minor - remaining.Minor)}";

@@ -19,7 +19,7 @@ internal sealed class DepositOverlap
     /// <param name="prefix">The list's key prefix; null if it has its own keys.</param>
     public DepositOverlap(LedgerState ledger, string? prefix)
     {
-        _prefix = prefix is null ? null : $"{prefix}:";
+        _prefix = prefix;
         HashSet<TransferId> reversed =
         [
             .. ledger.Outflows.Select(each => each.RefundOf).OfType<TransferId>()
@@ -28,7 +28,7 @@ internal sealed class DepositOverlap
         ILookup<bool, (Transfer Deposit, DateOnly?)> byIsReversed = ledger.KeyedDeposits.Concat(ledger.UnkeyedDeposits)
             .ToLookup(deposit => reversed.Contains(deposit.Id), deposit => (deposit, ledger.FindValueDate(deposit.Id)));
         ILookup<bool, (Transfer, DateOnly?)> byIsOwn = byIsReversed[false].ToLookup(
-            each => _prefix is not null && each.Deposit.PaymentKey.StartsWith(_prefix, StringComparison.Ordinal));
+            each => prefix is not null && DerivedKeys.IsUnder(each.Deposit.PaymentKey, prefix));
         (_earlier, Own, _reversed) = ([.. byIsOwn[false]], [.. byIsOwn[true]], [.. byIsReversed[true]]);
     }
 
@@ -157,7 +157,7 @@ internal sealed class DepositOverlap
             if (byMemo.GetValueOrDefault(KeyForms.OfMemo(row.Memo)) is { Count: > 0 } equal)
             {
                 Transfer deposit = equal.Dequeue();
-                bool isCertain = _prefix is not null && row.HasOwnDate && IsListed(deposit);
+                bool isCertain = _prefix is not null && row.IsIdentified && IsListed(deposit);
                 shared.Add(new SharedRow(row, deposit, IsDated: true) { IsCertain = isCertain });
             }
             else
@@ -179,8 +179,9 @@ internal sealed record DatedRow(int Line, int Account, string Name, Money Amount
     /// <summary>Whether the list takes it back.</summary>
     public bool IsReturned { get; init; }
 
-    /// <summary>Whether the date is in the row, and not one that was given for the whole list.</summary>
-    public bool HasOwnDate { get; init; }
+    /// <summary>Whether its date and memo identify it: the date is not one that was given for the whole list, and no
+    /// row that is left out has the same.</summary>
+    public bool IsIdentified { get; init; }
 }
 
 /// <summary>A row, and the earlier deposit that it may repeat.</summary>

@@ -85,9 +85,7 @@ internal sealed class DepositPlanner
         (RowHold[] similar, SharedRow[] certain) = planner.Compare(list, overlap, ledger, family);
         HashSet<int> accepted = [.. body.Accepted ?? []];
         Dictionary<int, long> blocks = await service.ReadAsync(
-            bank => certain.Where(each => !accepted.Contains(each.Row.Line)).ToDictionary(
-                each => each.Row.Line, each => bank.Ledger.TryFind(each.Earlier.Id, out long block, out _) ? block : 0),
-            cancel);
+            bank => planner.Locate(bank.Ledger, certain.Where(each => !accepted.Contains(each.Row.Line))), cancel);
         RowHold[] holds = [.. list.Returned, .. body.AllowSimilar || body.Strict == false ? [] : similar];
         planner.Decide(blocks, holds.Where(hold => !accepted.Contains(hold.Line)));
         planner.RefuseClosedAccounts();
@@ -129,6 +127,22 @@ internal sealed class DepositPlanner
             .. expectsDates ? overlap.FindIncomparable(_rows, repeated) : [],
         ];
         return (similar, [.. shared.Where(each => each.IsCertain)]);
+    }
+
+    /// <summary>Finds the block of each certain repeat, by line, and notes what has been reversed.</summary>
+    private Dictionary<int, long> Locate(LedgerState ledger, IEnumerable<SharedRow> certain)
+    {
+        Dictionary<int, long> blocks = [];
+        foreach ((DatedRow row, Transfer earlier, _) in certain)
+        {
+            blocks[row.Line] = ledger.TryFind(earlier.Id, out long block, out _) ? block : 0;
+            if (DepositCheck.DescribeReversal(ledger, earlier) is { } reversal)
+            {
+                _reversals.Add((row.Line, reversal));
+            }
+        }
+
+        return blocks;
     }
 
     /// <param name="blocks">By line, the blocks in which other lists have deposited rows.</param>
@@ -205,7 +219,7 @@ internal sealed class DepositPlanner
         {
             _dated.Add(new DatedRow(row.Line, account.Id, account.Name, entry.Amount, entry.Memo, day)
             {
-                HasOwnDate = entry.Date is not null,
+                IsIdentified = entry.Date is not null && !row.HasTwinLeftOut,
             });
         }
 

@@ -12,8 +12,8 @@ internal static class ListCommands
 {
     // Removing a row would change the derived keys of the account's other rows, which are booked by now.
     private const string HoldAdvice =
-        "If a held row is deposited already, nothing is left to do: leave it in the file. If all rows that resemble "
-            + $"earlier deposits are further payments, repeat the command with {QuestionPolicy.SimilarOption}.";
+        "Leave held rows in the file. If one resembles an earlier deposit but is a further payment, repeat the command "
+            + $"at a terminal, which asks about each row, or with {QuestionPolicy.SimilarOption} if all of them are.";
 
     public static AdminAction Import(ListRequest request) => async (bank, cancel) =>
     {

@@ -18,8 +18,8 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
     private readonly BankWait _wait = new(session, time, script.Notice);
     private readonly EarlierPayments _earlier = new(session);
 
-    // A script may be the retry of these, so printing their results reports them only if it then succeeds.
-    private readonly List<TransferId> _printedEarlier = [];
+    // A script may be the retry of these, so they stay in the intent log unless it succeeds.
+    private readonly List<Block.Payment> _printedEarlier = [];
     private ScriptCall? _call;
 
     /// <summary>Canceled by a signal such as Ctrl-C, but not by the end of the client.</summary>
@@ -34,7 +34,7 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
             int exit = await script.RunAsync(this, cancellation);
             if (exit == ExitCode.Done)
             {
-                _printedEarlier.ForEach(session.Reported);
+                _printedEarlier.ForEach(block => session.Internals.Payments?.Shown(block));
             }
 
             return exit;
@@ -143,7 +143,7 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
             session.Internals.Payments?.Keep(block.Transfer.Id);
             await script.PrintAsync(Replies.Earlier(block, index, hash, await session.NamesAsync()));
             session.Told(block.Transfer.Id);
-            _printedEarlier.Add(block.Transfer.Id);
+            _printedEarlier.Add(block);
         }
 
         Array.ForEach(await _earlier.TakeNoticesAsync(), script.Notice);

@@ -45,7 +45,9 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         ILookup<bool, CsvRecord> byIsBlank = byIsSkipped[true].ToLookup(row => row[header.Amount].Trim() == "");
         ILookup<bool, CsvRecord> byIsMisplaced = titles.ToLookup(title => reader.CountTransferLines(title) > 0);
         List<CsvRecord> transfers = [.. byIsSkipped[false]];
-        bool hasDebits = opposite.Count > 0 || all.Exists(row => MemberCells.ValueOf(row[header.Amount]) < 0);
+        var returns = ReturnedRows.Find(
+            header, reader, ledger, transfers, [.. opposite, .. RowFilter.Debits(header, all)]);
+        bool hasDebits = returns.HasOpposite || all.Exists(row => MemberCells.ValueOf(row[header.Amount]) < 0);
         UnusedColumns columns = UnusedColumns.Of(header, transfers, hasDebits);
         EqualRows equal = new(header, reader, all, kept, ledger);
         List<ListRow> rows = transfers.ConvertAll(reader.Read).ConvertAll(row => equal.Mark(reader.Review(row)));
@@ -55,8 +57,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             : (damagedTotals, []);
         bool areTotalsPlain = !totals.Exists(total => TotalRows.MayBePayment(header, total, transfers));
         bool endsInSum = checksTotals && oddTotals is [] && totals is [var sum] && transfers is [_, .., var last]
-            && last.Line < sum.Line;
-        var returns = ReturnedRows.Find(header, reader, ledger, transfers, opposite);
+            && last.Line < sum.Line && sum[header.Date].Trim() == "";
         var unmatched = RowFilter.FindUnmatched(header, all);
         ListRow[] results =
         [

@@ -60,10 +60,10 @@ public static partial class CellDate
         return date is null ? Explain(text, day, style) : null;
     }
 
-    /// <summary>Whether some text is a date, even one with several readings.</summary>
+    /// <summary>Whether some text is a date, even one with several readings or a month in another language.</summary>
     internal static bool IsDate(string text) =>
         (Parse(text, new DateStyle(Order: null, IsDayFirst: true), out DateOnly? date) is null && date is not null)
-            || ShortYear().IsMatch(DayOf(text));
+            || ShortYear().IsMatch(DayOf(text)) || NamedMonth().IsMatch(DayOf(text));
 
     /// <summary>Returns an error message unless the value of <c>--date-order</c> is valid or absent.</summary>
     internal static string? CheckOrder(string? order) =>
@@ -117,6 +117,9 @@ public static partial class CellDate
 
     [GeneratedRegex(@"^[0-9]{1,2}[-./ ]([0-9]{1,2}|\p{L}+)[-./ ][0-9]{2}\z")]
     private static partial Regex ShortYear();
+
+    [GeneratedRegex(@"^[0-9]{1,2}[-./ ]{1,2}\p{L}{3,}[-./ ]{1,2}[0-9]{4}\z")]
+    private static partial Regex NamedMonth();
 }
 
 /// <summary>How to read a date such as 3/4/2026.</summary>

@@ -46,7 +46,7 @@ internal sealed class ColumnEvidence
             return null;
         }
 
-        if (HasBothSides() || RepeatsAmountWithSigns() || AlternatesWithCredits())
+        if (HasBothSides() || HasKnownPair() || RepeatsAmountWithSigns() || AlternatesWithCredits())
         {
             return "shows rows that go in opposite directions";
         }
@@ -105,6 +105,9 @@ internal sealed class ColumnEvidence
             || (_topic is Topic.Direction or Topic.Kind && (All(Sides) || _values.All(value => value.Length > 1)))
             || (Any(Debit) && Any(Sense.Incoming | Sense.Unmistakable))
             || HoldsOnlyDirections());
+
+    private bool HasKnownPair() => _values.Length == 2 && ColumnWords.HasPair(_values)
+        && (!_header.IsInFile || _column.Heading.Length == 0 || _topic == Topic.Side);
 
     // Single letters could be grades. In a list of payments, DR and CR could be initials, and in and out attendance.
     private bool HoldsOnlyDirections() => All(Sides) && (IsDeposit || IsImport

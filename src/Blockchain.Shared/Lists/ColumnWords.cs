@@ -68,6 +68,7 @@ internal static partial class ColumnWords
         (Sense.Outgoing, "debits dr db d s out sent expense payable - af debet debito débito dare debe"),
         (Sense.Incoming, "credits cr c h in income receivable received +"),
         (Sense.Failed, "denied declined rejected canceled cancelled reversed void refunded returned"),
+        (Sense.Failed, "storniert annulé annulée geannuleerd annullato cancelado anulado"),
         (Sense.Failed | Sense.Unsettled, "failed"),
         (Sense.Unsettled, "pending"),
     ];
@@ -86,10 +87,11 @@ internal static partial class ColumnWords
     public static Topic TopicOf(string heading)
     {
         string[] words = Split(heading);
-        return Array.Exists(Pairs, pair => !pair.Except(words, StringComparer.OrdinalIgnoreCase).Any())
-            ? Topic.Side
-            : Topics.GetValueOrDefault(string.Join(' ', words));
+        return HasPair(words) ? Topic.Side : Topics.GetValueOrDefault(string.Join(' ', words));
     }
+
+    public static bool HasPair(string[] words) =>
+        Array.Exists(Pairs, pair => !pair.Except(words, StringComparer.OrdinalIgnoreCase).Any());
 
     public static string[] Split(string heading) => [.. Word().Matches(heading).Select(word => word.Value)];
 

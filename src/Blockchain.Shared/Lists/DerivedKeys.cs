@@ -75,11 +75,13 @@ internal static class DerivedKeys
         {
             if (ledger.FindKeyed(entry.Key) is { } first)
             {
+                string advice = entry.Date is null
+                    ? $"A new {terms.Prefix} books every row again: use it only for a list of new rows."
+                    : $"If rows were only added, use a new {terms.Prefix}: earlier deposits are found by their dates.";
                 return (first.Amount, first.Memo) == (entry.Amount, entry.Memo)
                     ? null
                     : $"{entry.Key} was used for {first.Amount} with the memo \"{first.Memo}\", so this account's rows "
-                        + "have changed. Keep that row in the file, even if it failed or was forgiven. A new "
-                        + $"{terms.Prefix} books every row again: use it only for a list of new rows.";
+                        + $"have changed. Keep that row in the file, even if it failed or was forgiven. {advice}";
             }
 
             string stem = StemOf(entry.Key);
@@ -96,6 +98,11 @@ internal static class DerivedKeys
     /// <summary>Whether a key has the form of those that a list derives for an account.</summary>
     public static bool IsFor(string key, string account) => key.Split(':') is [_, .., var name, var number]
         && (name == account || name == $"-{account}") && ListLedger.IsNumber(number);
+
+    /// <summary>Whether a key is derived from this prefix, and not from a longer one that starts with it.</summary>
+    public static bool IsUnder(string key, string prefix) =>
+        key.StartsWith(prefix, StringComparison.Ordinal) && key.AsSpan(prefix.Length) is [':', .. var rest]
+        && rest.Count(':') == 1;
 
     /// <summary>The day, in UTC, on which a transfer or deposit was made.</summary>
     public static DateOnly DateOf(Transfer transfer) =>

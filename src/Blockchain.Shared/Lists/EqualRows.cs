@@ -8,6 +8,7 @@ internal sealed class EqualRows
 {
     private readonly SortedDictionary<int, (int Other, Transfer Booked)> _uncertain = [];
     private readonly SortedSet<int> _interchangeable = [];
+    private readonly HashSet<int> _withTwinLeftOut = [];
     private readonly ListTerms _terms;
 
     /// <param name="kept">Those of <paramref name="all"/> that the filter keeps.</param>
@@ -29,6 +30,11 @@ internal sealed class EqualRows
                 keys[record.Line][..keys[record.Line].LastIndexOf(':')], header.AmountOf(record).Value,
                 record[header.Memo], reader.DateOf(record))))
         {
+            if (!equal.All(row => keptLines.Contains(row.Line)))
+            {
+                _withTwinLeftOut.UnionWith(equal.Select(row => row.Line));
+            }
+
             if (equal.FirstOrDefault(record => BookingOf(record) is null) is not { } open)
             {
                 continue;
@@ -56,10 +62,12 @@ internal sealed class EqualRows
     public string? Note => RowFilter.Note(
         "equal rows may show each other's status, but each is booked once; see lines", _interchangeable);
 
-    public ListRow Mark(ListRow row) => !_uncertain.TryGetValue(row.Line, out var twin) ? row : row with
+    public ListRow Mark(ListRow row) => !_withTwinLeftOut.Contains(row.Line) ? row : row with
     {
-        Uncertainty = $"the booking of {DerivedKeys.DayOf(twin.Booked)} ({twin.Booked.PaymentKey}) may be this row or "
-            + $"line {twin.Other}, which is left out and has the same account, amount and memo. If this row is new, "
-            + $"book it from a file of its own, with another {_terms.Prefix}.",
+        HasTwinLeftOut = true,
+        Uncertainty = !_uncertain.TryGetValue(row.Line, out var twin) ? null
+            : $"the booking of {DerivedKeys.DayOf(twin.Booked)} ({twin.Booked.PaymentKey}) may be this row or line "
+                + $"{twin.Other}, which is left out and has the same account, amount and memo. If this row is new, "
+                + $"book it from a file of its own, with another {_terms.Prefix}.",
     };
 }

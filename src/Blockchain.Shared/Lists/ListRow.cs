@@ -18,6 +18,9 @@ public sealed record ListRow(int Line, ListEntry? Entry, string? Error = null, s
     /// <summary>Says that this may have been for another row; null if it cannot. See <see cref="EqualRows"/>.
     /// </summary>
     internal string? Uncertainty { get; init; }
+
+    /// <summary>Whether a filter leaves out a row with the same account, amount, memo and date.</summary>
+    internal bool HasTwinLeftOut { get; init; }
 }
 
 /// <summary>The well-formed cells of a row.</summary>

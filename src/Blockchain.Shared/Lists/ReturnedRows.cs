@@ -1,15 +1,16 @@
 namespace Blockchain.Host.Csv;
 
-/// <summary>Finds payments that a later row takes back, where <c>--sign</c> leaves that row out.</summary>
+/// <summary>Finds payments that a later row takes back, where a filter leaves that row out.</summary>
 internal static class ReturnedRows
 {
     // A treasurer pays out, or books the payouts, once a month. A more distant withdrawal must not hide a return.
     private const int MaxDaysFromPayout = 35;
 
     /// <summary>Pairs each row of the opposite sign with at most one payment of the same account and amount.</summary>
-    /// <param name="opposite">The rows that <c>--sign</c> leaves out.</param>
-    /// <returns>A hold for each such payment, and a note about the rows that are read as payouts.</returns>
-    public static (RowHold[] Holds, string? Note) Find(
+    /// <param name="opposite">The rows that are left out for their direction.</param>
+    /// <returns>A hold for each such payment, a note about the rows that are read as payouts, and whether any of the
+    /// opposite rows has an amount.</returns>
+    public static (RowHold[] Holds, string? Note, bool HasOpposite) Find(
         ListHeader header, RowReader reader, ListLedger ledger, List<CsvRecord> payments, List<CsvRecord> opposite)
     {
         // A statement with a column for each direction has its returns in one where no payment has an amount.
@@ -18,7 +19,7 @@ internal static class ReturnedRows
             .. Enumerable.Range(0, header.Width).Where(column =>
                 header.RoleOf(column) is null && !payments.Exists(row => Magnitude(row[column]) > 0)),
         ]);
-        ILookup<(string?, decimal?), CsvRecord> returns = opposite
+        ILookup<(string?, decimal? Amount), CsvRecord> returns = opposite
             .SelectMany(AmountsOf, (row, amount) => (Row: row, Key: (NameOf(row), amount)))
             .ToLookup(each => each.Key, each => each.Row);
         ILookup<(string?, decimal?), DateOnly> withdrawn = ledger.Withdrawals.ToLookup(
@@ -31,7 +32,8 @@ internal static class ReturnedRows
                 .OrderBy(pair => pair.Payment.Line),
         ];
         string? note = RowFilter.Note("lines read as payouts of withdrawals, and not as returns", payouts.Order());
-        return (Array.ConvertAll(pairs, pair => Describe(pair.Payment.Line, pair.Return.Line, header)), note);
+        RowHold[] holds = Array.ConvertAll(pairs, pair => Describe(pair.Payment.Line, pair.Return.Line, header));
+        return (holds, note, returns.Any(equal => equal.Key.Amount > 0));
 
         // A return goes to the payer, whichever member the treasurer has chosen for a single row.
         string? NameOf(CsvRecord row) => row.Payer is [_, ..] payer
@@ -49,8 +51,8 @@ internal static class ReturnedRows
     {
         string text = header.Options.Choices is null
             ? $"line {back} may be a reversal of this payment: it has the same account and amount, and is left out for "
-                + "its sign. If so, leave both lines in the file, and have the payment refunded if it is booked. If "
-                + $"not, remove line {back}."
+                + "its direction. If so, leave both lines in the file, and have the payment refunded if it is booked. "
+                + $"If not, remove line {back}."
             : $"line {back} may be a reversal of this payment, because it pays the same amount to the same payer. If "
                 + "so, neither row is booked. If this one is deposited already, the member gives it back.";
         return new RowHold(payment, text) { Return = back };

@@ -51,6 +51,14 @@ internal static class RowFilter
     public static List<CsvRecord> Opposite(ListHeader header, List<CsvRecord> records) =>
         header.Sign == 0 ? [] : records.FindAll(record => !HasSign(header, record));
 
+    /// <summary>The deposits that <c>--where</c> leaves out for a word such as Debit.</summary>
+    public static IEnumerable<CsvRecord> Debits(ListHeader header, List<CsvRecord> records) =>
+        from record in records
+        where header.Layout == ListLayout.Deposits && HasSign(header, record) && header.Conditions.Any(values =>
+            ColumnWords.Of(record[values.Key].Trim()).HasFlag(Sense.Outgoing)
+            && !values.Contains(ListHeader.Fold(record[values.Key])))
+        select record;
+
     /// <summary>A note with the values of the rows that were left out, to expose a misspelled one; null for none.
     /// </summary>
     public static string? Describe(ListHeader header, List<CsvRecord> all, List<CsvRecord> kept, bool skipsTotals)

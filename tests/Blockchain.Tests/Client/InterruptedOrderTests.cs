@@ -1,4 +1,5 @@
 using Blockchain.Client;
+using Blockchain.Client.Application;
 using Blockchain.Client.Files;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Remote;
@@ -63,18 +64,34 @@ public sealed class InterruptedOrderTests : IAsyncLifetime
         (await PaidAsync()).Should().Equal("rent");
     }
 
+    [Theory]
+    [InlineData("send {0}", 2)]
+    [InlineData($"{Rent} --allow-similar", 3)]
+    public async Task An_earlier_step_of_a_retried_job_does_not_end_the_question(string answer, int paid)
+    {
+        await InterruptAsync(Rent, isRemote: false);
+        TransferId id = _alice.Service.Payments.Unreported.Single().Id;
+        await UnblockAsync();
+        await RestartAsync();
+        (await RunAsync("b")).Should().Contain("from before");
+        await RestartAsync();
+
+        (await RunAsync(Rent, exit: 1)).Should().Contain("never reported").And.NotContain("from before");
+        await RunAsync(answer.Replace("{0}", $"{id}"));
+        await RestartAsync();
+        await RunAsync(Rent);
+        (await PaidAsync()).Should().HaveCount(paid);
+        await RunAsync($"send {id}", exit: 1, on: _bob);
+    }
+
     [Fact]
-    public async Task An_order_that_aborted_or_was_reported_since_is_no_twin()
+    public async Task An_order_that_aborted_is_no_twin()
     {
         await InterruptAsync("t bob 11", isRemote: false);
-        await InterruptAsync(Rent, isRemote: false);
         await UnblockAsync();
         await RestartAsync();
 
         (await RunAsync("t bob 11", exit: 1)).Should().NotContain("never reported");
-        (await RunAsync("b")).Should().Contain("from before");
-        await RunAsync(Rent);
-        (await PaidAsync()).Should().Equal("rent", "rent");
     }
 
     [Fact]
@@ -126,6 +143,10 @@ public sealed class InterruptedOrderTests : IAsyncLifetime
         }
 
         (await RunAsync(Rent, exit: 1)).Should().Contain("is held until you send or cancel it");
+        Transfer held = await _alice.Service.ReadAsync(process => process.Held.Single());
+        (TransferResult state, _) = await new ClientApplication(_alice.Session, TimeProvider.System).RunAsync(
+            Requirement.Nothing, default, op => op.Transfers.StateOfAsync(held), each => throw new(each.Message));
+        state.Effect.Should().Be(WriteOutcome.Unknown, "a caller that still waits must not enter it again");
         await RunAsync($"send {id} --dry-run", exit: 2);
         (await PaidAsync()).Should().Equal("elsewhere");
         await RunAsync($"{decision} {id}");

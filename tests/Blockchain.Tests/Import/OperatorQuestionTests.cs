@@ -130,6 +130,76 @@ public sealed class OperatorQuestionTests
         (await site.BalancesAsync()).Should().Be("club 0.00, ann 18.00, bob 1.00");
     }
 
+    [Fact]
+    public async Task A_row_whose_twin_is_left_out_is_no_certain_repeat()
+    {
+        const string Csv = "to,amount,date,plot\nann,9,2020-01-05,P1\nann,9,2020-01-05,P2";
+        await using Site site = await StartAsync();
+        await DepositAsync(site, Csv, "--key", "a", "--where", "plot=P1");
+
+        (await DepositAsync(site, Csv, "--key", "b", "--where", "plot=P2")).Rows[0].Status.Should().Be(RowStates.Held);
+    }
+
+    [Theory]
+    [InlineData("Credit", "Debit", RowStates.Held)]
+    [InlineData("Bij", "Af", RowStates.Held)]
+    [InlineData("North", "South", "SUCCESS")]
+    public async Task A_return_is_found_among_the_debits_that_a_filter_leaves_out(
+        string kept, string leftOut, string status)
+    {
+        await using Site site = await StartAsync();
+        string csv = $"to,amount,date,x\nann,9,2020-01-05,{kept}\nann,9,2020-01-08,{leftOut}";
+
+        (await DepositAsync(site, csv, "--key", "a", "--where", $"x={kept}")).Rows[0].Status.Should().Be(status);
+    }
+
+    [Fact]
+    public async Task A_dated_row_without_an_account_does_not_pass_for_the_total()
+    {
+        await using Site site = await StartAsync();
+        await File.WriteAllTextAsync(
+            site.PathOf("a.csv"), "date,amount,to\n2020-01-05,3,ann\n2020-01-05,3,bob\n2020-01-06,6,\n");
+
+        (await RunAsync(site, null, ["deposit", site.PathOf("a.csv"), "--key", "a"]))
+            .Should().Match("*line 4*may be a total*exit 1");
+    }
+
+    [Fact]
+    public async Task The_advice_for_a_download_that_has_grown_books_only_its_new_row()
+    {
+        const string Csv = "to,amount,date\nann,9,2020-01-05\nann,4,2020-01-07\n";
+        await using Site site = await StartAsync();
+        await DepositAsync(site, "to,amount,date\nann,9,2020-01-05", "--key", "a");
+        await File.WriteAllTextAsync(site.PathOf("a.csv"), Csv);
+
+        (await RunAsync(site, null, ["deposit", site.PathOf("a.csv"), "--key", "a"]))
+            .Should().Match("*If rows were only added, use a new*exit 1");
+        await DepositAsync(site, Csv, "--key", "b");
+        (await site.BalancesAsync()).Should().Be("club 0.00, ann 13.00, bob 0.00");
+    }
+
+    [Slow]
+    [Fact]
+    public async Task A_certain_repeat_says_that_its_deposit_was_reversed_in_part()
+    {
+        const string Csv = "to,amount,date\ndee,9,2020-01-05";
+        await using Site site = await StartAsync();
+        var dee = await site.MemberAsync("dee");
+        await dee.ScriptAsync($"refund {(await DepositAsync(site, Csv, "--key", "a")).Rows[0].Block} 4");
+
+        (await DepositAsync(site, Csv, "--key", "b")).Notes.Should().ContainMatch("line 2: 4.00 of this *reversed*");
+    }
+
+    [Fact]
+    public async Task A_list_is_compared_with_one_whose_prefix_starts_with_its_own()
+    {
+        const string Csv = "to,amount,date\nann,9,2020-01-05";
+        await using Site site = await StartAsync();
+        await DepositAsync(site, Csv, "--key", "2020:01");
+
+        (await DepositAsync(site, Csv, "--key", "2020")).Rows[0].Status.Should().Be(RowStates.DepositedBefore);
+    }
+
     [Theory]
     [InlineData("to,amount\nann,9", "--date|2020-01-05|--key|b")]
     [InlineData("to,amount,date,key\nann,9,2020-01-05,slip", "--ignore|#5")]

@@ -88,7 +88,10 @@ public sealed class SpreadsheetListTests : IDisposable
 
         ShouldRefuse(await _alice.PayAsync(list), "*line ? is not UTF-8*'CSV UTF-8'*--encoding*");
         (await _alice.PayAsync(list, "--encoding klingon")).Exit.Should().Be(2);
+        byte[] savedAnew = "to,amount,key,memo\nbob,1,ś,składka\n"u8.ToArray();
+        ShouldRefuse(await _alice.PayAsync(savedAnew, $"--encoding {name}"), "*is UTF-8 text. Omit --encoding*");
         await _alice.PayAsync(list, $"--encoding {name}");
+        (await _alice.PayAsync(savedAnew)).Exit.Should().Be(0);
 
         _alice.Recorded.Should().Equal("2|1.00|ś|składka");
     }

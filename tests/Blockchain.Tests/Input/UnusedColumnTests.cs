@@ -7,7 +7,7 @@ namespace Blockchain.Tests.Input;
 /// <summary>Which unused columns are conflicts, which are remarks, and how each is answered.</summary>
 public sealed class UnusedColumnTests
 {
-    private const string Teams = "to,amount,key,Af Bij\nbob,1,a,Bij\ncarol,2,b,Af\nbob,3,c,bij\n";
+    private const string Teams = "to,amount,key,My team\nbob,1,a,Red\ncarol,2,b,Blue\nbob,3,c,red\n";
     private const string Statuses = "to,amount,key,status\nbob,1,a,Denied\ncarol,2,b,Completed\n";
 
     // The results are for pay, deposit and import: C is a conflict, R a remark, and - neither.
@@ -56,12 +56,12 @@ public sealed class UnusedColumnTests
     [InlineData("Member's credit", "sent|sent", "---")]
     [InlineData("direction", "N|S", "RCR")]
     [InlineData("direction", "out|out", "-CC")]
-    [InlineData("D/K", "D|K", "RCC")]
+    [InlineData("D/K", "D|K", "CCC")]
     [InlineData("Soll/Haben-Kennzeichen", "S|H", "CCC")]
     [InlineData("Debit/Credit flag", "D|D", "-CC")]
     [InlineData("Balance type", "Debit|Debit", "-CC")]
     [InlineData("Af Bij", "Af|Af", "-CC")]
-    [InlineData("Debet of kredit", "Debet|Kredit", "RCC")]
+    [InlineData("Debet of kredit", "Debet|Kredit", "CCC")]
     [InlineData("member status", "new|returned", "CCR")]
     [InlineData("member status", "active|canceled", "CCR")]
     [InlineData("member status", "p|q|r|t|void", "CC-")]
@@ -70,9 +70,11 @@ public sealed class UnusedColumnTests
     [InlineData("pack unit", "box|each|hundred", "RCR")]
     [InlineData("x", "Credit|Credit", "---")]
     [InlineData("Payment type", "Cash|Debit", "RCR")]
-    [InlineData("Af Bij", "Af|Bij", "RCC")]
+    [InlineData("Af Bij", "Af|Bij", "CCC")]
     [InlineData("Af Bij", "Bij|Bij", "---")]
     [InlineData("status", "Completed|Denied", "CCR")]
+    [InlineData("Status", "geliefert|storniert", "CCR")]
+    [InlineData("Fecha", "1 oct. 2026|3. Mai 2026", "RCR")]
     [InlineData("status", "failed|failed", "-C-")]
     [InlineData("status", "paid|pending", "RCR")]
     [InlineData("status", "active|honorary", "RCR")]
@@ -96,6 +98,23 @@ public sealed class UnusedColumnTests
         static string Letter(UnusedColumns found) =>
             (new string('C', found.Conflicts.Count) + new string('R', found.Remarks.Count)).PadRight(1, '-');
     }
+
+    [Fact]
+    public void A_pair_of_directions_needs_no_heading() => AmountList.Parse(
+            "bob,1.00,k1,DR\ncarol,2.00,k2,CR\n"u8.ToArray(), ListLayout.Payments,
+            new(Columns: ["to=#1", "amount=#2", "key=#3"]), ListLedger.Empty)
+        .Columns.Conflicts.Should().ContainSingle();
+
+    [Theory]
+    [InlineData("m3;0.00;k3;Abschluss;", 1)]
+    [InlineData(";;;Abschluss;", 1)]
+    [InlineData("m3;-5.00;k3;Gebühr;", 0)]
+    [InlineData("m3;;k3;Gebühr;5.00", 0)]
+    public void Only_a_row_with_an_outgoing_amount_shows_that_debits_have_a_sign(string row, int conflicts) =>
+        AmountList.Parse(
+                Encoding.UTF8.GetBytes($"to;amount;key;Art;Aus\nm1;3.00;k1;Dauerauftrag;\nm2;4.00;k2;Bar;\n{row}\n"),
+                ListLayout.Deposits, new() { Sign = "positive" }, ListLedger.Empty)
+            .Columns.Conflicts.Should().HaveCount(conflicts);
 
     [Theory]
     [InlineData("pay-grade-column.csv", "5.00 6.00")]
@@ -127,9 +146,9 @@ public sealed class UnusedColumnTests
         using InMemoryPayer alice = new() { Answer = answer };
 
         (await alice.PayAsync(Teams)).Output.Should().Contain(
-            "column 'Af Bij' is not used:  Bij  2 rows  4.00;  Af  1 row  2.00\n"
-                + "to keep only some rows: --where 'Af Bij=Bij' or --where 'Af Bij=Af'; "
-                + "to use all: --ignore 'Af Bij'\n");
+            "column 'My team' is not used:  Red  2 rows  4.00;  Blue  1 row  2.00\n"
+                + "to keep only some rows: --where 'My team=Red' or --where 'My team=Blue'; "
+                + "to use all: --ignore 'My team'\n");
         alice.Recorded.Should().HaveCount(3);
     }
 

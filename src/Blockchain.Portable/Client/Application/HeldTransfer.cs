@@ -22,7 +22,9 @@ internal sealed record HeldTransfer(Transfer Transfer, IntentOrigin Origin, stri
         : "has not been checked against the bank's history yet. That happens when this client has joined.");
 
     /// <summary>Why nothing else can be done with it or its idempotency key.</summary>
-    public Rejection Rejection => new(IsHeld ? RejectionCode.Held : RejectionCode.Unreachable, Explanation);
+    public Rejection Rejection => new(
+        IsHeld ? RejectionCode.Held : RejectionCode.Unreachable,
+        State == HoldState.PaidElsewhere ? $"{Explanation} Type 'send TXID' or 'cancel TXID'." : Explanation);
 
     /// <summary>On the event loop only.</summary>
     public static HeldTransfer[] All(ClientProcess process, IClientSession session) =>

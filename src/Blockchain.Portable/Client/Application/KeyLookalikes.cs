@@ -42,8 +42,8 @@ internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = fals
             string cause = KeyForms.Retyped(first.PaymentKey) == KeyForms.Retyped(key)
                 ? "The keys differ only in letter case or quotation marks."
                 : "A spreadsheet may have reformatted the key.";
-            string remedy = FromCsv ? $", or {Terms.AllowSimilar} to pay again" : " to repeat that order";
-            return Refuse(first, $"{cause} Use the original{remedy}.");
+            string remedy = FromCsv ? Terms.AllowSimilar : "a clearly different key";
+            return Refuse(first, $"{cause} Use the original, or {remedy} to pay again.");
         }
 
         return (null, !Confirmed && matches is [var similar, ..]

@@ -74,7 +74,8 @@ internal sealed class TransferOperations(
     public async Task<TransferResult> StateOfAsync(Transfer transfer) => await FindAsync(transfer.Id) switch
     {
         null => await RefuseIfSuspendedAsync(transfer) ?? new TransferResult.Cancelled(transfer),
-        TransferResult.Held held => new TransferResult.Rejected(held.Stored.Rejection),
+        TransferResult.Held { Stored: var held } =>
+            new TransferResult.Rejected(held.Rejection) { MayBeSent = held.State != HoldState.OtherHistory },
         var found => found,
     };
 
@@ -148,9 +149,12 @@ internal sealed class TransferOperations(
             await PendingTransfers.AwaitAsync(session, [id], wait, cancellation);
         }
 
+        int own = await session.ReadAsync(process => process.Id);
         TransferResult result = await FindAsync(id) switch
         {
             null => new TransferResult.Rejected(NoRecordOf(id)),
+            TransferResult.Recorded { Block.Movement: { } other } when other.Transfer.Signer != own =>
+                new TransferResult.Rejected(new(RejectionCode.NotFound, $"transfer {id} is another account's.")),
             TransferResult.Held held => new TransferResult.Rejected(held.Stored.Rejection),
             var found => found,
         };

@@ -26,6 +26,7 @@ internal abstract record TransferResult
     {
         Settled { Event.Block.Outcome: Outcome.Success } => WriteOutcome.Applied,
         Recorded { Block.Movement.Outcome: Outcome.Success } => WriteOutcome.Applied,
+        Rejected { MayBeSent: true } => WriteOutcome.Unknown,
         Settled or Recorded or Preview or Unrecorded or Cancelled or Rejected => WriteOutcome.NotApplied,
         _ => WriteOutcome.Unknown,
     };
@@ -60,6 +61,10 @@ internal abstract record TransferResult
         public Wording? Names { get; init; }
     }
 
-    /// <summary>Nothing was changed.</summary>
-    public sealed record Rejected(Rejection Reason) : TransferResult;
+    /// <summary>Nothing was paid.</summary>
+    public sealed record Rejected(Rejection Reason) : TransferResult
+    {
+        /// <summary>Whether the order was stored and is now held, so that its owner can still send it.</summary>
+        public bool MayBeSent { get; init; }
+    }
 }

@@ -41,7 +41,7 @@ public abstract record Command
     internal AnswerOptions Given { get; init; }
 
     /// <summary>Whether it comes from <c>-c</c> or is run with <c>--json</c>. Such a command may have a terminal that
-    /// nobody watches, so no new question may be added to it.</summary>
+    /// nobody watches, so it is never asked.</summary>
     internal bool IsScripted { get; init; }
 
     /// <summary>What the client must have before it runs the command.</summary>

@@ -37,7 +37,7 @@ internal sealed partial class ClientService(
 
     private readonly TaskCompletionSource<string> _endpoint = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly HeldRequest _held = new(options.Value.Hold, inbox, bank, time);
-    private readonly UntoldPayments _untold = new(intents, folder.OpenIntents);
+    private readonly UntoldPayments _untold = new(intents, folder.OpenIntents, new UnreportedFile(folder));
     private readonly CopiedIds _copied = new(folder);
     private readonly BankProbe _probe = new(calls, time);
     private readonly Freshness _freshness = new(time);

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Blockchain.Client.Files;
 using Blockchain.Core.Ledger;
 
 namespace Blockchain.Client.Service;
@@ -6,7 +7,7 @@ namespace Blockchain.Client.Service;
 /// <summary>The payments of which the user has not been told what came of them. Each stays in the client's folder until
 /// then, so that the next start can tell it. Any thread may call any member.</summary>
 /// <param name="earlier">What earlier runs have left.</param>
-internal sealed class UntoldPayments(IntentWriter intents, IEnumerable<Transfer> earlier)
+internal sealed class UntoldPayments(IntentWriter intents, IEnumerable<Transfer> earlier, UnreportedFile shown)
 {
     private readonly ConcurrentDictionary<TransferId, Transfer> _untold = new(
         earlier.Select(transfer => KeyValuePair.Create(transfer.Id, transfer)));
@@ -23,8 +24,8 @@ internal sealed class UntoldPayments(IntentWriter intents, IEnumerable<Transfer>
     public IReadOnlyList<Transfer> All => [.. _untold.Values.OrderBy(transfer => transfer.Id.Value)];
 
     /// <summary>Those whose caller has gone without the result, and may therefore enter them again.</summary>
-    public IEnumerable<Transfer> Unreported =>
-        _unreported.Where(each => each.Value.Call?.HasEnded != false).Select(each => each.Value.Transfer);
+    public IEnumerable<Transfer> Unreported => _unreported.Where(each => each.Value.Call?.HasEnded != false)
+        .Select(each => each.Value.Transfer).Concat(shown.Orders);
 
     /// <summary>The client has taken a payment from its user.</summary>
     public void Accept(Transfer transfer, ScriptCall? call = null)
@@ -72,8 +73,27 @@ internal sealed class UntoldPayments(IntentWriter intents, IEnumerable<Transfer>
         }
     }
 
+    /// <summary>A script has printed the result of an earlier run's payment, and succeeded. No script prints it again,
+    /// but only a key would make it safe to repeat.</summary>
+    public void Shown(Block.Payment block)
+    {
+        Transfer order = block.Transfer;
+        if (block.Outcome == Outcome.Success && order.PaymentKey is "" && _unreported.ContainsKey(order.Id))
+        {
+            shown.Add(order);
+        }
+
+        Forget(order.Id);
+    }
+
     /// <summary>Whoever asked for a payment knows what came of it.</summary>
     public void Report(TransferId id)
+    {
+        shown.Remove(id);
+        Forget(id);
+    }
+
+    private void Forget(TransferId id)
     {
         if (_untold.TryRemove(id, out _) | _unreported.TryRemove(id, out _))
         {

@@ -6,13 +6,17 @@ namespace Blockchain.Host.Files;
 /// from a file or a pipe. Every read is bounded, since a pipe has no length to check first.</summary>
 public static class UserText
 {
-    // A noncharacter, so no text contains it.
+    // A noncharacter, so no text contains it. U+FFFD can be part of what a bank has written.
     private const char Invalid = '\uffff';
 
-    // A reader decodes ahead, so an exception could not name the line. It keeps this encoding after a UTF-8 byte order
-    // mark only because the encoding has a preamble.
-    private static readonly Encoding Utf8 =
-        Encoding.GetEncoding("utf-8", EncoderFallback.ExceptionFallback, new DecoderReplacementFallback($"{Invalid}"));
+    /// <summary>Marks invalid bytes. A reader decodes ahead, so an exception could not name their line.</summary>
+    internal static DecoderFallback Marker { get; } = new DecoderReplacementFallback($"{Invalid}");
+
+    /// <summary>A reader keeps this after a UTF-8 byte order mark only because it has a preamble.</summary>
+    internal static Encoding Utf8 { get; } = Encoding.GetEncoding("utf-8", EncoderFallback.ExceptionFallback, Marker);
+
+    /// <summary>The position of the first character that has a <see cref="FaultOf"/>; -1 for none.</summary>
+    internal static int IndexOfFault(string text) => text.AsSpan().IndexOfAny(Invalid, '\0');
 
     /// <summary>Opens a file, to be read with <see cref="Lines"/> or checked with <see cref="FaultOf"/>.</summary>
     public static StreamReader Open(string path) => Directory.Exists(path)

@@ -110,7 +110,7 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
         Confirmation confirmation = new(node, network, context.Time) { Attempt = Attempt };
         Attempt.Advice = Advise(transaction);
         TransactionStatus status = await confirmation.WaitAsync(transaction, depth, timeout, cancellation);
-        Remember(topic, transaction, status);
+        Remember(topic, transaction, status, isResult: status.IsAtNode);
         if (status.IsAtNode)
         {
             return status;

@@ -25,6 +25,9 @@ internal sealed class Connection(IsolatedNode node) : HttpMessageHandler
     /// <summary>The status with which a proxy replaces the node's reply; null to pass the reply on.</summary>
     public Func<Hop, int?> ProxyStatus { get; init; } = _ => null;
 
+    /// <summary>Another node that gets the submissions, as if this one had passed them on and then lost them.</summary>
+    public IsolatedNode? SubmitsTo { get; init; }
+
     /// <summary>What the node took into its mempool.</summary>
     public List<Transaction> Accepted { get; } = [];
 
@@ -90,7 +93,9 @@ internal sealed class Connection(IsolatedNode node) : HttpMessageHandler
 
     private async Task<HttpResponseMessage> ForwardAsync(HttpRequestMessage request)
     {
-        HttpResponseMessage response = await node.Http.SendAsync(request, default);
+        IsolatedNode target = request.Method == HttpMethod.Post ? SubmitsTo ?? node : node;
+        request.RequestUri = new(target.Address, request.RequestUri!.PathAndQuery);
+        HttpResponseMessage response = await target.Http.SendAsync(request, default);
         await response.Content.LoadIntoBufferAsync(CancellationToken.None);
         if (request.Method == HttpMethod.Post && response.IsSuccessStatusCode)
         {

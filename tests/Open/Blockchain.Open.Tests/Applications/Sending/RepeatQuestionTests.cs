@@ -50,6 +50,18 @@ public sealed class RepeatQuestionTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_wait_that_ends_with_the_payment_missing_reports_no_result()
+    {
+        _world.Time = new HastyTime();
+        CommandRun lost = await _world.SendAsync(
+            new(_world.B) { SubmitsTo = A }, WalletWorld.Order(7, depth: 1) with { Patience = TimeSpan.FromHours(1) });
+        (lost.Code, lost.Outcome).Should().Be((1, WriteOutcome.Unknown));
+        await A.MineAsync();
+
+        (await _world.SendAsync(A, 7)).IsQuestion.Should().BeTrue();
+    }
+
+    [Fact]
     public async Task The_question_ends_with_an_answer_and_not_with_time()
     {
         await FailAsync("lost reply");
