@@ -164,7 +164,7 @@ internal sealed class ColumnEvidence
     }
 
     // A member's status says nothing about the balance, and payments that are pending or all failed are yet to be paid.
-    private bool HasFailures() => !IsImport && (_senses.Contains(Sense.Failed) || (IsDeposit
+    private bool HasFailures() => !IsImport && (Any(Sense.Failed | Sense.Unmistakable) || (IsDeposit
         ? Any(Sense.Failed) || (Any(Sense.Unsettled) && _values.Length > 1)
         : _topic == Topic.Status && Any(Sense.Failed) && !All(Sense.Unsettled)));
 

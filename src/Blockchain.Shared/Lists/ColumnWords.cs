@@ -67,8 +67,9 @@ internal static partial class ColumnWords
         (Sense.Incoming | Sense.Unmistakable, "credit crédit crdt haben incoming inflow deposit"),
         (Sense.Outgoing, "debits dr db d s out sent expense payable - af debet debito débito dare debe"),
         (Sense.Incoming, "credits cr c h in income receivable received +"),
-        (Sense.Failed, "denied declined rejected canceled cancelled reversed void refunded returned"),
-        (Sense.Failed, "storniert annulé annulée geannuleerd annullato cancelado anulado"),
+        (Sense.Failed | Sense.Unmistakable, "denied rejected canceled cancelled reversed void refunded"),
+        (Sense.Failed | Sense.Unmistakable, "storniert annulé annulée geannuleerd annullato cancelado anulado"),
+        (Sense.Failed, "declined returned"),
         (Sense.Failed | Sense.Unsettled, "failed"),
         (Sense.Unsettled, "pending"),
     ];

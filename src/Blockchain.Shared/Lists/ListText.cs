@@ -26,8 +26,11 @@ internal static class ListText
         DecoderFallback marker = UserText.Marker;
         try
         {
-            return CodePagesEncodingProvider.Instance.GetEncoding(name, EncoderFallback.ExceptionFallback, marker)
-                ?? Encoding.GetEncoding(name, EncoderFallback.ExceptionFallback, marker);
+            // A page decodes with the browser's own tables. These would add 0.2 MB to a tab's download.
+            Encoding? codePage = OperatingSystem.IsBrowser()
+                ? null
+                : CodePagesEncodingProvider.Instance.GetEncoding(name, EncoderFallback.ExceptionFallback, marker);
+            return codePage ?? Encoding.GetEncoding(name, EncoderFallback.ExceptionFallback, marker);
         }
         catch (Exception error) when (error is ArgumentException or NotSupportedException)
         {

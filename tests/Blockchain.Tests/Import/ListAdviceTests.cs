@@ -94,7 +94,7 @@ public sealed partial class ListAdviceTests
 
         await site.Awaiting(s => s.RunListAsync<object>(
                 "deposit", "ann,Af,40\nbo,Bij,25\n", "--column", "to=#1", "--column", "amount=#3", "--key", "k"))
-            .Should().ThrowAsync<ApiException>().WithMessage("*credits from debits*--where '#2=Bij'*");
+            .Should().ThrowAsync<ApiException>().WithMessage("*opposite directions*--where '#2=Bij'*");
     }
 
     [Fact]
@@ -121,7 +121,7 @@ public sealed partial class ListAdviceTests
         await File.WriteAllTextAsync(site.PathOf("a.csv"), "name,amount,date\nbo,11,2025-07-01\nbo,50,2025-07-02\n");
         string[] command = ["deposit", site.PathOf("a.csv"), "--key", "07"];
 
-        (await site.AdminAsync(command)).Lines[^1].Should().Match("*leave it in the file*repeat*--allow-similar.");
+        (await site.AdminAsync(command)).Lines[^1].Should().Match("Leave held rows in the file*repeat*--allow-similar*");
         await site.AdminAsync(command);
         (await site.BalancesAsync()).Should().Be("bo 61.00");
         await site.AdminAsync([.. command, "--allow-similar"]);

@@ -62,7 +62,7 @@ public sealed class UnusedColumnTests
     [InlineData("Balance type", "Debit|Debit", "-CC")]
     [InlineData("Af Bij", "Af|Af", "-CC")]
     [InlineData("Debet of kredit", "Debet|Kredit", "CCC")]
-    [InlineData("member status", "new|returned", "CCR")]
+    [InlineData("member status", "new|returned", "RCR")]
     [InlineData("member status", "active|canceled", "CCR")]
     [InlineData("member status", "p|q|r|t|void", "CC-")]
     [InlineData("status", "active|pending", "RCR")]

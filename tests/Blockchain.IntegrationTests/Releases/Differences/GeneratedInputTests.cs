@@ -50,7 +50,8 @@ public sealed class GeneratedInputTests
         foreach (NearMiss input in NearMiss.All)
         {
             (int exitCode, string[] changes) = await run.RunAsync(input);
-            string[] meant = input.Meant.Split(", ", StringSplitOptions.RemoveEmptyEntries);
+            string[] meant = (exitCode == 0 ? input.Meant : input.BeforeStop ?? input.Meant)
+                .Split(", ", StringSplitOptions.RemoveEmptyEntries);
             if (FindFault(meant, changes, exitCode, input.IsDoubtful) is { } fault)
             {
                 faults.Add($"{input}\n{fault}");

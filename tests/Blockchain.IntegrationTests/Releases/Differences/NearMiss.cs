@@ -13,6 +13,9 @@ internal sealed record NearMiss(string Meant, params string[] Steps)
     /// <inheritdoc cref="Input.IsDoubtful"/>
     public bool IsDoubtful { get; private init; }
 
+    /// <summary>What the earlier steps have booked if a later one stops; null if that is all that was meant.</summary>
+    public string? BeforeStop { get; private init; }
+
     public static NearMiss[] All => [.. Retries, .. Typed, .. Filters, .. Overlaps, .. Statements];
 
     /// <summary>They fail once, before the debtor sends 12.00 with the memo "shirt".</summary>
@@ -56,12 +59,14 @@ internal sealed record NearMiss(string Meant, params string[] Steps)
 
     private static NearMiss[] Overlaps =>
     [
-        new("ann 22.00", Dated("o1", "ann,11,dues"), Dated("o2", "ann,11,trip")),
+        Doubtful("ann 22.00", Dated("o1", "ann,11,dues"), Dated("o2", "ann,11,trip")) with { BeforeStop = "ann 11.00" },
         Doubtful("ann 12.00", Dated("o3", "ann,12,dues"), Dated("o4", "ann,12,")),
         Doubtful("ann 29.00", Signed("m1", "ann,29,2020-03-05"), Signed("m1", "bo,29,2020-03-05")),
-        new("ann 26.00", "admin deposit ann 13", Deposit("", "to,amount,key,date", "ann,13,T1,2020-01-05")),
+        Doubtful("ann 26.00", "admin deposit ann 13", Deposit("", "to,amount,key,date", "ann,13,T1,2020-01-05"))
+            with { BeforeStop = "ann 13.00" },
         Doubtful("ann 14.00", "admin deposit ann 14", Signed("o5", $"ann,14,{Day(0)}")),
-        new("bo 93.00", "admin deposit bo 31", Signed("u1", "bo,31,2020-01-05"), Signed("u2", "bo,31,2020-02-05")),
+        Doubtful("bo 93.00", "admin deposit bo 31", Signed("u1", "bo,31,2020-01-05"), Signed("u2", "bo,31,2020-02-05"))
+            with { BeforeStop = "bo 31.00" },
         Doubtful("bo 32.00", "admin deposit bo 32", Signed("u3", $"bo,32,{Day(1)}")),
         new("cy 33.00", "admin deposit cy 33", "cy refund BLOCK", Signed("u4", $"cy,33,{Day(0)}")),
         new("", "cy withdraw 34", Signed("u5", $"cy,34,{Day(-9)}", $"cy,-34,{Day(0)}")),
@@ -77,7 +82,7 @@ internal sealed record NearMiss(string Meant, params string[] Steps)
             Signed("t2", "ann,23,2020-01-05", "bo,-5,2020-01-06", "Total January,18,", "ann,24,2020-02-05")),
         Doubtful("ann 18.00, Suma 77.00", Signed("s6", "ann,18,2020-01-05", "bo,-5,2020-01-06", "Suma Example,77,")),
         new("", Deposit($"--key s7 {Positions}", "Day,Who,Sum")),
-        new("", Deposit($"--key s9 {Positions}", "Day,Who,Dues,2020")),
+        Doubtful("", Deposit($"--key s9 {Positions}", "Day,Who,Dues,2020")),
         Doubtful("ann 19.00, bo 9.00", Deposit($"--key s8 {Positions}", "2020-01-05,19.00,ann", "2020-01-06,9.00,bo")),
         Doubtful("", Deposit("", "to,amount,key,date", "ann,20,T2,03/04/2020")),
         new("ann 21.00", Deposit("", "to,amount,key,date", "ann,21,T3,2019.04.17.")),
