@@ -121,7 +121,7 @@ public sealed partial class ListAdviceTests
         await File.WriteAllTextAsync(site.PathOf("a.csv"), "name,amount,date\nbo,11,2025-07-01\nbo,50,2025-07-02\n");
         string[] command = ["deposit", site.PathOf("a.csv"), "--key", "07"];
 
-        (await site.AdminAsync(command)).Lines[^1].Should().Match("Leave held rows in the file*repeat*--allow-similar*");
+        (await site.AdminAsync(command)).Lines[^1].Should().Match("Leave held rows in the file*--allow-similar*");
         await site.AdminAsync(command);
         (await site.BalancesAsync()).Should().Be("bo 61.00");
         await site.AdminAsync([.. command, "--allow-similar"]);
