@@ -17,6 +17,9 @@ internal static class ListRun
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(10);
     private static readonly string[] Teams = ["red", "green", "blue"];
 
+    // In deposits, a column with a few values is a question.
+    private static readonly string[] Deposits = ["deposit", "--ignore", "team"];
+
     private static readonly ListCase[] Cases =
     [
         new("pay", [], "to,amount,key,memo", i => $"pay-{i},order {i}"),
@@ -113,7 +116,7 @@ internal static class ListRun
         string ready = $"in all: {list.Kept(rows)} READY";
         long start = Stopwatch.GetTimestamp();
         return list.Command == Deposit
-            ? Seconds(await AdminAsync(["deposit", file, "--dry-run", .. list.Options], ready))
+            ? Seconds(await AdminAsync([.. Deposits, file, "--dry-run", .. list.Options], ready))
             : Seconds(await AskAsync($"{list.Command} \"{file}\" --dry-run {string.Join(' ', list.Options)}", ready));
 
         double Seconds(long end) => Stopwatch.GetElapsedTime(start, end).TotalSeconds;
@@ -141,7 +144,7 @@ internal static class ListRun
             members, Enumerable.Range(0, Members).Select(i => $"member{i}").Prepend("name"), cancel);
         await File.WriteAllLinesAsync(deposits, old.Lines(rows), cancel);
         await using ChildProcess bank = await StartBankAsync(checkout, data, cancel);
-        foreach (string[] words in (string[][])[["import", members], ["deposit", deposits, "--key", "earlier"]])
+        foreach (string[] words in (string[][])[["import", members], [.. Deposits, deposits, "--key", "earlier"]])
         {
             await using ChildProcess admin = checkout.Start("admin", ["admin", .. words, "--yes", "--data", data]);
             await ReadUntilAsync(admin, " in all: ", cancel);
@@ -162,7 +165,7 @@ internal static class ListRun
         await using ChildProcess bank = await StartBankAsync(checkout, data, cancel);
         long start = Stopwatch.GetTimestamp();
         await using ChildProcess admin =
-            checkout.Start(Deposit, ["admin", "deposit", file, "--dry-run", .. list.Options, "--data", data]);
+            checkout.Start(Deposit, ["admin", .. Deposits, file, "--dry-run", .. list.Options, "--data", data]);
         return Stopwatch.GetElapsedTime(start, await ReadUntilAsync(admin, " in all: ", cancel)).TotalSeconds;
     }
 
