@@ -83,6 +83,10 @@ public sealed class LedgerState
     /// <summary>Sum of all balances, which is deposits minus withdrawals.</summary>
     public Money Total { get; private set; }
 
+    /// <summary>Whether the operator has imported an account or made a deposit. Until then, the ledger has only the
+    /// play money of its opening balances.</summary>
+    public bool KeepsRealBooks { get; private set; }
+
     /// <summary>The deposits that have an idempotency key, in chain order.</summary>
     public IReadOnlyList<Transfer> KeyedDeposits => _keyedDeposits.All;
 
@@ -425,6 +429,7 @@ public sealed class LedgerState
         account.IsClosed = block.Order is OperatorOrder.Close;
         if (block.Movement is var (deposit, outcome))
         {
+            KeepsRealBooks = true;
             Deposits = new Money(Deposits.Minor + deposit.Amount.Minor);
             _transfers.Set(deposit.Id, _hashes.Count, outcome);
             _refundable[_hashes.Count] = new Refundable(Limits.Bank, account.Id, deposit.Amount);
@@ -492,6 +497,7 @@ public sealed class LedgerState
         Account account = Find(terms.Account)!;
         account.Mandate = terms.Settings.Aggregate(account.Mandate, (mandate, setting) => mandate.With(setting));
         (account.CreditLimit, account.IsManaged, account.ImportableAt) = (terms.CreditLimit, true, null);
+        KeepsRealBooks = true;
         _issued += terms.Issued;
         Deposits = new Money(Deposits.Minor - terms.Debt.Minor);
     }
