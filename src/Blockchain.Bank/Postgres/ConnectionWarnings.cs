@@ -26,17 +26,7 @@ internal sealed class ConnectionWarnings(
     private bool MayUseTls => settings.SslMode != SslMode.Disable && !servers.All(server => server.IsSocket);
 
     public IEnumerable<string> Find() =>
-        [.. Encryption(), .. Variables(), .. Certificates(), .. ChannelBindings(), .. Secrets()];
-
-    // Npgsql's default accepts any certificate and falls back to plain text.
-    private IEnumerable<string> Encryption()
-    {
-        if (!servers.All(server => server.IsLocal) && !IsGiven("SSL Mode"))
-        {
-            yield return $"the connection to {settings.Host} may be unencrypted, and the server is not authenticated. "
-                + "Add sslmode=verify-full, or sslmode=prefer to accept this.";
-        }
-    }
+        [.. Variables(), .. Certificates(), .. ChannelBindings(), .. Secrets()];
 
     private IEnumerable<string> Variables()
     {

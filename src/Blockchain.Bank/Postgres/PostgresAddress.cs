@@ -27,6 +27,8 @@ public sealed partial class PostgresAddress
         MaxConnections = IsGiven("Maximum Pool Size") ? text.MaxPoolSize : Math.Max(PoolSize, text.MinPoolSize);
     }
 
+    internal SslMode SslMode => _text.SslMode;
+
     /// <summary>The ledger's schema: "Search Path" of the text.</summary>
     public string Schema { get; }
 
@@ -76,6 +78,13 @@ public sealed partial class PostgresAddress
         }
 
         SecurityModes.CheckEnvironment(read, environment, warnings);
+
+        // The usual default accepts any certificate, and falls back to plain text.
+        if (!servers.All(server => server.IsLocal) && !read.Keys.Contains("SSL Mode"))
+        {
+            read.SslMode = SslMode.VerifyFull;
+        }
+
         warnings.AddRange(new ConnectionWarnings(read, servers, isLibpq, environment).Find());
         if (read.Password is not null && Environment.GetCommandLineArgs().Any(word => word.Contains(text)))
         {

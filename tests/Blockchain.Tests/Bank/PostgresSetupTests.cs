@@ -159,13 +159,14 @@ public sealed class PostgresSetupTests(PostgresFixture server)
     }
 
     [Theory]
-    [InlineData("Host=localhost,db2", true)]
-    [InlineData("Host=192.0.2.1:5432", true)]
-    [InlineData("Host=db1;SSL Mode=VerifyFull", false)]
-    [InlineData("Host=db1;sslmode=prefer", false)]
-    [InlineData("Host=localhost:5433,127.0.0.1,[::1]:5432,/run/postgresql", false)]
-    public void A_remote_server_without_an_SSL_mode_gets_a_warning(string text, bool warns) =>
-        (PostgresAddress.Parse(text, new LibpqEnvironment(_ => null)).Warning is not null).Should().Be(warns);
+    [InlineData("Host=localhost,db2", "VerifyFull")]
+    [InlineData("Host=192.0.2.1:5432", "VerifyFull")]
+    [InlineData("postgresql://bank@db1/ledger", "VerifyFull")]
+    [InlineData("postgresql://bank@db1/ledger?sslmode=prefer", "Prefer")]
+    [InlineData("Host=db1;sslmode=prefer", "Prefer")]
+    [InlineData("Host=localhost:5433,127.0.0.1,[::1]:5432,/run/postgresql", "Prefer")]
+    public void A_remote_server_is_verified_unless_an_SSL_mode_is_given(string text, string mode) =>
+        PostgresAddress.Parse(text, new LibpqEnvironment(_ => null)).SslMode.ToString().Should().Be(mode);
 
     private static Task<PostgresLedgerStore> TakeAsync(string text) =>
         new PostgresStandby(PostgresAddress.Parse(text), "test", _ => { }, _ => { })
