@@ -13,7 +13,6 @@ internal delegate PersonalInvitation InvitationSource(string name, Hash? reinvit
 /// The files can always be written again, so they are neither flushed nor backed up.</summary>
 internal sealed class PersonalInvitations(LedgerFolder folder, KeyPair bank)
 {
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
     private readonly Lock _files = new();
     private readonly TaskCompletionSource<Uri> _address = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Uri? _site;
@@ -30,6 +29,8 @@ internal sealed class PersonalInvitations(LedgerFolder folder, KeyPair bank)
     /// <param name="site">Where links for browsers lead; null for none.</param>
     public void Publish(Uri address, Uri? site)
     {
+        // The treasurer's service can hide only a folder that exists when it starts.
+        FolderOwner.CreateFolder(Folder);
         _site = site;
         _address.TrySetResult(address);
     }
@@ -80,7 +81,7 @@ internal sealed class PersonalInvitations(LedgerFolder folder, KeyPair bank)
             {
                 if (line is not null)
                 {
-                    FolderOwner.CreateFolder(directory, OwnerOnly);
+                    FolderOwner.CreateFolder(directory);
                     using FileStream file = PrivateFile.Create(path);
                     file.Write(Encoding.UTF8.GetBytes($"{line}\n"));
                 }

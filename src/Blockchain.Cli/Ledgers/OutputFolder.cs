@@ -20,7 +20,8 @@ internal static class OutputFolder
         string path, IEnumerable<(string Name, byte[] Content)> files, CancellationToken cancellation)
     {
         string target = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
-        DirectoryInfo temporary = FolderOwner.CreateFolder($"{target}.incomplete-{Path.GetRandomFileName()}");
+        DirectoryInfo temporary =
+            FolderOwner.CreateFolder($"{target}.incomplete-{Path.GetRandomFileName()}", isOutput: true);
         try
         {
             foreach ((string name, byte[] content) in files)

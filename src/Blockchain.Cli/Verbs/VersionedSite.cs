@@ -25,7 +25,7 @@ internal static partial class VersionedSite
             each => Path.GetExtension(each) is not (".br" or ".gz") || !(HasUrls(each[..^3]) || HasTitle(each[..^3]))))
         {
             (string original, string copy) = (Path.Combine(source, name), Path.Combine(target, name));
-            FolderOwner.CreateFolder(Path.GetDirectoryName(copy)!);
+            FolderOwner.CreateFolder(Path.GetDirectoryName(copy)!, isOutput: true);
             if (HasUrls(name))
             {
                 string text = QuotedUrl().Replace(File.ReadAllText(original), $"$&?v={$"{version}"[..16]}");

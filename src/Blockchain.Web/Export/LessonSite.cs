@@ -23,7 +23,7 @@ public static class LessonSite
             throw new IOException($"{index} already exists and is not a lesson export. Choose another folder.");
         }
 
-        FolderOwner.CreateFolder(folder);
+        FolderOwner.CreateFolder(folder, isOutput: true);
         foreach ((int position, Lesson lesson) in Lesson.All.Index())
         {
             JsonObject content = StandalonePage.Content(

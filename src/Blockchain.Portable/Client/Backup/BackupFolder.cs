@@ -108,16 +108,7 @@ internal static class BackupFolder
     {
         try
         {
-            FolderOwner.Open(path, FileMode.Open, (entry, _) =>
-            {
-                // On Windows, each secret gets its own access list when it is written.
-                if (!OperatingSystem.IsWindows())
-                {
-                    File.SetUnixFileMode(entry, mode);
-                }
-
-                return true;
-            });
+            FolderOwner.Restrict(path, mode);
         }
         catch (Exception fault) when (fault is UnauthorizedAccessException or IOException)
         {

@@ -14,7 +14,7 @@ public sealed class FolderLock : IDisposable
 
     private FolderLock(FileStream file) => _file = file;
 
-    /// <summary>Creates the folder if need be and locks it.</summary>
+    /// <summary>Creates the folder if need be, makes it private and locks it.</summary>
     /// <exception cref="StoreFaultException">Another process has it, or it cannot be written.</exception>
     public static FolderLock Take(string folder)
     {
@@ -25,6 +25,7 @@ public sealed class FolderLock : IDisposable
             FolderLock taken =
                 new(FolderOwner.Open(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None));
             Name(Path.Combine(folder, HolderName));
+            MakePrivate(folder);
             return taken;
         }
         catch (IOException fault) when (IsTaken(folder, fault))
@@ -74,6 +75,19 @@ public sealed class FolderLock : IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => _file.Dispose();
+
+    // For a folder that was copied or unpacked, or made by an earlier release.
+    private static void MakePrivate(string folder)
+    {
+        try
+        {
+            FolderOwner.Restrict(folder);
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            // Another user shares it on purpose, or its file system has no permissions.
+        }
+    }
 
     // The lock itself cannot be read while it is held. What stands here means something only then.
     private static void Name(string path)

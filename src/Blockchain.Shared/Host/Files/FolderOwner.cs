@@ -12,6 +12,7 @@ namespace Blockchain.Host.Files;
 internal static class FolderOwner
 {
     private const UnixFileMode AnyFile = (UnixFileMode)0b110_110_110, AnyFolder = (UnixFileMode)0b111_111_111;
+    private const UnixFileMode PrivateFolder = (UnixFileMode)0b111_000_000;
     private const UnixFileMode SqliteFile = (UnixFileMode)0b110_100_100;
     private static readonly ConcurrentDictionary<string, bool> DataFolders = [];
 
@@ -93,20 +94,27 @@ internal static class FolderOwner
         }
     }
 
-    /// <summary>Creates a folder and its missing parents.</summary>
-    public static DirectoryInfo CreateFolder(string path, UnixFileMode? permissions = null)
+    /// <summary>Creates a folder and its missing parents, for their owner only.</summary>
+    /// <param name="isOutput">Whether the user has asked for it, so that it follows the umask instead.</param>
+    public static DirectoryInfo CreateFolder(string path, bool isOutput = false)
     {
-        if (!Guards(path))
+        path = Full(path);
+        bool isGuarded = Guards(path);
+        if (Path.GetDirectoryName(path) is { } above && (isGuarded || !Path.Exists(above)))
         {
-            return permissions is { } mode && !OperatingSystem.IsWindows()
-                ? Directory.CreateDirectory(path, mode)
-                : Directory.CreateDirectory(path);
+            CreateFolder(above, isOutput);
         }
 
-        path = Full(path);
-        CreateFolder(Path.GetDirectoryName(path)!);
+        UnixFileMode mode = isOutput ? AnyFolder : PrivateFolder;
+        if (!isGuarded)
+        {
+            return OperatingSystem.IsWindows()
+                ? Directory.CreateDirectory(path)
+                : Directory.CreateDirectory(path, mode);
+        }
+
         using PinnedEntry parent = OpenParent(path);
-        bool isNew = parent.CreateFolder(path, permissions ?? AnyFolder);
+        bool isNew = parent.CreateFolder(path, mode);
         using PinnedEntry folder = OpenChild(parent, path) ?? throw NoFolder(path);
         if (!Directory.Exists(folder.Path))
         {
@@ -121,6 +129,18 @@ internal static class FolderOwner
 
         return new DirectoryInfo(path);
     }
+
+    /// <summary>Sets an entry's permissions. On Windows, each secret gets its own access list when it is written.
+    /// </summary>
+    public static void Restrict(string path, UnixFileMode mode = PrivateFolder) => Open(path, FileMode.Open, (at, _) =>
+    {
+        if (!OperatingSystem.IsWindows())
+        {
+            File.SetUnixFileMode(at, mode);
+        }
+
+        return true;
+    });
 
     public static void Delete(string path) => InParent(path, File.Delete);
 
