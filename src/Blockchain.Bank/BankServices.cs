@@ -126,7 +126,7 @@ public static class BankServices
             provider.GetRequiredService<BranchStore>().ShareFiles();
         }
 
-        return start;
+        return start with { IsDepositChosen = options.ChosenDeposit is not null };
     }
 
     private static async Task<IReadOnlyList<Block>> FetchAsync(

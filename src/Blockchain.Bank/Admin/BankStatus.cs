@@ -46,7 +46,7 @@ internal static class BankStatus
     {
         return new BankStatusDto(
             BankStates.Of(bank), ProgramVersion.Current.Release, bank.DurableCount, bank.Ledger.Epoch,
-            bank.Policy.Deposit.ToString(), bank.Policy.IsAdmissionOpen,
+            bank.Policy.OpeningBalance(bank.Ledger).ToString(), bank.Policy.IsAdmissionOpen,
             Names(bank, locks.Keys.Where(HoldsLock)).FirstOrDefault(), Names(bank, bank.Awaited),
             [.. bank.Ledger.Accounts.Take(bank.DurableAccounts).Select(DescribeAccount)], bank.Ledger.Format)
         {

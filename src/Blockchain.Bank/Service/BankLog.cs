@@ -140,4 +140,7 @@ internal sealed partial class BankLog(ILogger logger)
         "a failover lost {Count} confirmed entries: {Entries}. Review them with 'blockchain admin status', then run "
             + "'blockchain admin clear-losses'.")]
     public partial void EntriesLost(int count, string entries);
+
+    [LoggerMessage(1060, LogLevel.Warning, "this ledger now keeps real books, so new accounts open with {Amount}")]
+    public partial void RealBooksBegun(Money amount);
 }

@@ -30,6 +30,9 @@ public sealed record BankStart
     /// <summary>Silence after which a member is evicted.</summary>
     public required TimeSpan Lease { get; init; }
 
+    /// <summary>Whether <see cref="Deposit"/> was named for this start.</summary>
+    internal bool IsDepositChosen { get; init; }
+
     internal AccountHistory History { get; init; } = new();
 
     /// <summary>Replays a store and says what the bank starts from.</summary>

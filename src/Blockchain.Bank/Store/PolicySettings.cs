@@ -38,7 +38,7 @@ internal static class PolicySettings
     public static BankPolicy Copy(string setting, BankPolicy from, BankPolicy to) => setting switch
     {
         Admission => to with { IsAdmissionOpen = from.IsAdmissionOpen },
-        Deposit => to with { Deposit = from.Deposit },
+        Deposit => to with { Deposit = from.Deposit, IsDepositChosen = from.IsDepositChosen },
         _ when from.IsSuspendedName(NameIn(setting)) =>
             to with { Suspended = [.. to.Suspended.Union([NameIn(setting)], Names)] },
         _ => to with { Suspended = [.. to.Suspended.Except([NameIn(setting)], Names)] },

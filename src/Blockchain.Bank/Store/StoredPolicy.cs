@@ -17,7 +17,8 @@ internal sealed record StoredPolicy(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? Revoked = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? RevokedInvitations = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] StoredEvidence? Evidence = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PolicyChange?[]? Changes = null)
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PolicyChange?[]? Changes = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool DepositChosen = false)
 {
     private const int Format = 1;
 
@@ -41,6 +42,7 @@ internal sealed record StoredPolicy(
             ? throw new IntegrityException(-1, $"{Origin} has an invalid deposit")
             : new BankPolicy(new Money(stored.DepositMinor))
             {
+                IsDepositChosen = stored.DepositChosen,
                 IsAdmissionOpen = stored.AdmissionOpen,
                 Suspended = stored.Suspended,
                 AwaitsAllAccounts = stored.AwaitsAllAccounts,
@@ -75,7 +77,8 @@ internal sealed record StoredPolicy(
             policy.Format4Accounts.Count > 0 ? [.. policy.Format4Accounts] : null,
             policy.Revoked.Count > 0 ? [.. policy.Revoked] : null,
             policy.RevokedInvitations.Count > 0 ? [.. policy.RevokedInvitations] : null, StoredEvidence.Of(policy),
-            ordered.IsOrdered ? [.. ordered.Changes] : null);
+            ordered.IsOrdered ? [.. ordered.Changes] : null,
+            policy.IsDepositChosen && policy.Deposit == BankPolicy.Default.Deposit);
         int version = stored is { Revoked: null, RevokedInvitations: null, Evidence: null } ? Format : ExtendedFormat;
         return JsonSerializer.Serialize(stored with { Version = version }, StoreJson.Default.StoredPolicy);
     }

@@ -84,6 +84,11 @@ internal static class KeyEndpoints
             return Problems.BadRequest("this rotation would obstruct a recovery that guardians are approving.");
         }
 
+        if (await service.ReadAsync(bank => bank.Policy.BarsClaim(bank.Ledger.Find(key.Account)!), cancel))
+        {
+            return Problems.BadRequest("the operator has suspended this account, so it cannot be claimed.");
+        }
+
         return await RecordAsync(key, before, service, invitations, time, cancel);
     }
 

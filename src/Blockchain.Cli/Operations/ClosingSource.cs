@@ -1,4 +1,5 @@
 using Blockchain.Cli.Ledgers;
+using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 
 namespace Blockchain.Cli.Operations;
@@ -32,10 +33,9 @@ internal static class ClosingSource
             yield return $"this bank has not finished a restore, so its balances may be out of date. {Compare}";
         }
 
-        if (policy.Deposit != BankPolicy.Default.Deposit)
+        if (policy.Deposit != Money.Zero && (policy.IsDepositChosen || policy.Deposit != BankPolicy.Default.Deposit))
         {
-            yield return $"start the successor with --deposit {policy.Deposit}, or new accounts open with "
-                + $"{BankPolicy.Default.Deposit}.";
+            yield return $"start the successor with --deposit {policy.Deposit}, or new accounts open with 0.00.";
         }
 
         if (!policy.IsAdmissionOpen)

@@ -4,11 +4,15 @@ namespace Blockchain.Core.Protocol;
 
 /// <summary>What the operator has decided, and the evidence that keeps the bank from writing. It is stored with the
 /// ledger but is not part of the chain.</summary>
-/// <param name="Deposit">The opening balance of a new account.</param>
+/// <param name="Deposit">The opening balance of a new account; see <see cref="OpeningBalance"/>.</param>
 public sealed record BankPolicy(Money Deposit)
 {
     /// <summary>The policy of a bank whose operator has changed nothing.</summary>
     public static BankPolicy Default { get; } = new(new Money(10_00));
+
+    /// <summary>Whether the operator has named <see cref="Deposit"/>. That matters only if it equals the default.
+    /// </summary>
+    public bool IsDepositChosen { get; init; }
 
     /// <summary>Whether new accounts can be opened.</summary>
     public bool IsAdmissionOpen { get; init; } = true;
@@ -47,8 +51,16 @@ public sealed record BankPolicy(Money Deposit)
     /// </summary>
     internal IReadOnlyList<BlockRef> Abandoned { get; init; } = [];
 
+    /// <summary>What the next new account gets. The default is play money, which real books must not have.</summary>
+    public Money OpeningBalance(LedgerState ledger) =>
+        ledger.KeepsRealBooks && !IsDepositChosen && Deposit == Default.Deposit ? Money.Zero : Deposit;
+
     /// <summary>Whether an account is suspended.</summary>
     public bool IsSuspended(Account account) => IsSuspendedName(account.Name);
+
+    /// <summary>Whether an account is unclaimed and suspended. Its invitation may have leaked, and a claim is final.
+    /// </summary>
+    public bool BarsClaim(Account account) => account.IsManaged && IsSuspended(account);
 
     /// <summary>A restore can suspend a name that the backup lacks.</summary>
     internal bool IsSuspendedName(string name) => Suspended.Contains(name, StringComparer.OrdinalIgnoreCase);

@@ -14,6 +14,22 @@ namespace Blockchain.Tests.Import;
 [Slow]
 public sealed class ReinviteTests
 {
+    [Fact]
+    public async Task A_suspended_account_can_be_reinvited_but_is_claimed_only_once_it_is_resumed()
+    {
+        await using Site site = await Site.StartAsync();
+        await site.ImportAsync();
+        await site.AdminAsync("suspend", "maria");
+
+        await site.Awaiting(each => Club.ClaimAsync(each.InvitationOf("maria"), each.PathOf("finder")))
+            .Should().ThrowAsync<Exception>().WithMessage("*suspended*");
+        await site.AdminAsync("reinvite", "maria");
+        await site.AdminAsync("resume", "maria");
+        await Club.ClaimAsync(site.InvitationOf("maria"), site.PathOf("home"));
+
+        (await site.ManagedAsync()).Should().Equal("club", "bob");
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -70,7 +70,8 @@ internal sealed class JoinRules(
     {
         { } account => gate.Policy.IsSuspended(account) ? JoinRefusal.Suspended : null,
         _ when ledger.HasKey(request.PublicKey) => JoinRefusal.InvalidKey,
-        _ when KeyHandover.FindMissing(request, ledger) is { } lost => MayRotate(lost) ? null : JoinRefusal.InvalidKey,
+        _ when KeyHandover.FindMissing(request, ledger) is { } lost =>
+            IsSuspendedClaim(lost) ? JoinRefusal.Suspended : MayRotate(lost) ? null : JoinRefusal.InvalidKey,
         _ when request.KeyHandovers.Any(each => ledger.HasKey(each.From)) => JoinRefusal.InvalidKey,
         _ when ledger.HasName(request.Name) => JoinRefusal.NameTaken,
         _ when gate.Policy.IsSuspendedName(request.Name) => JoinRefusal.Suspended,
@@ -79,16 +80,22 @@ internal sealed class JoinRules(
     };
 
     /// <summary>Whether the operator's policy allows a key change that the account's key has signed.</summary>
-    public bool MayRotate(NewKey key) =>
+    public bool MayRotate(NewKey key) => MayReinvite(key) && !IsSuspendedClaim(key);
+
+    /// <summary>The same for the operator's own change of an unclaimed account's key.</summary>
+    public bool MayReinvite(NewKey key) =>
         !gate.Policy.IsRevoked(ledger.Find(key.Account)!) && !ViewPlanner.ObstructsRecovery(ledger, gate.Policy, key);
 
     /// <summary>Whether the opening deposits of so many accounts fit into the ledger's 64-bit total.</summary>
-    public bool CanFund(int accounts) => ledger.CanIssue((decimal)accounts * gate.Policy.Deposit.Minor, long.MaxValue);
+    public bool CanFund(int accounts) =>
+        ledger.CanIssue((decimal)accounts * gate.Policy.OpeningBalance(ledger).Minor, long.MaxValue);
 
     /// <summary>Whether a connected client may go on following.</summary>
     public bool MayFollow(int client) => ledger.Find(client) is { } account
         && (MayLackBlocks || !gate.Policy.IsSuspended(account))
         && roster.VersionOf(client) is { } version && CanReplay(version);
+
+    private bool IsSuspendedClaim(NewKey key) => gate.Policy.BarsClaim(ledger.Find(key.Account)!);
 
     // After a restore, an account's old and new machines may both be waiting. Neither of them opens an account.
     private bool IsNameRequested(JoinRequest request) => !ledger.HasName(request.Name) && joins.Waiting.Any(other =>

@@ -107,9 +107,10 @@ internal sealed class Membership(
     /// <param name="isTakingPart">Whether it still answers requests.</param>
     public void Retire(int client, bool isTakingPart) => Remove(client, "is following", isUrgent: !isTakingPart);
 
-    public void RotateKey(NewKey key, ISignatureScheme signatures)
+    public void RotateKey(NewKey key, ISignatureScheme signatures, bool isReinvitation = false)
     {
-        if (Ledger.Find(key.Account) is { } account && key.Signature != default && rules.MayRotate(key)
+        if (Ledger.Find(key.Account) is { } account && key.Signature != default
+            && (isReinvitation ? rules.MayReinvite(key) : rules.MayRotate(key))
             && signatures.Verify(
                 account.PublicKey, Block.KeyChange.Digest(Ledger.LedgerId, key.Account, key.PublicKey), key.Signature)
             && _pending.TryAdd(key, Ledger) is { } pending)

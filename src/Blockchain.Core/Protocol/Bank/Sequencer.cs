@@ -94,7 +94,7 @@ internal sealed class Sequencer(
         }
 
         Invariant.Holds(!membership.IsRotatingKey(account.Id), "a claim does not wait while the last view is durable");
-        membership.RotateKey(key, signatures);
+        membership.RotateKey(key, signatures, isReinvitation: true);
         if (membership.IsRotatingKey(account.Id))
         {
             writer.UnixMs = clock.UnixMs;

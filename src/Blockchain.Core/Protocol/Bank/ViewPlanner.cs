@@ -82,7 +82,7 @@ internal static class ViewPlanner
                 return false;
             }
 
-            opened.Add(new NewAccount(request.Name, request.PublicKey, policy.Deposit));
+            opened.Add(new NewAccount(request.Name, request.PublicKey, policy.OpeningBalance(ledger)));
             return true;
         }
     }
