@@ -7,42 +7,36 @@ namespace Blockchain.Cli.Treasurer;
 
 /// <summary>The columns and payers that the treasurer has chosen. Payers, such as IBANs, are private, so they are kept
 /// here and never in the ledger. Use it for one request at a time.</summary>
-internal sealed class DownloadMemory(string path, StoredDownloads stored)
+internal sealed class DownloadMemory(string path)
 {
+    public const string FileName = "downloads.json";
+
     private const int Format = 1;
     private const int MaxLayouts = 20;
 
     // They go to the bank with each download, within its limit for a request.
     private const int MaxChoiceCharacters = 1_000_000;
 
-    public RowChoices Choices => stored.Choices;
+    public RowChoices Choices => Read().Choices;
 
     /// <exception cref="IntegrityException">The file is damaged.</exception>
     public static DownloadMemory Load(string folder)
     {
-        string path = Path.Combine(folder, "downloads.json");
-        try
-        {
-            return new DownloadMemory(path, File.Exists(path)
-                ? VersionedJson.Parse(File.ReadAllText(path), PageJson.Default.StoredDownloads, Format, path)
-                : new StoredDownloads(Format, [], new RowChoices([], [])));
-        }
-        catch (IntegrityException damage)
-        {
-            throw new IntegrityException(
-                -1, $"{damage.Message}. Move it aside; the treasurer then chooses the columns and payers again.");
-        }
+        DownloadMemory memory = new(Path.Combine(folder, FileName));
+        memory.Read();
+        return memory;
     }
 
     /// <summary>Reads a download with the columns that were chosen for the same headings, or else with none.</summary>
     public UploadedSheet Recognize(string text) =>
-        (from layout in stored.Layouts
+        (from layout in Read().Layouts
          let sheet = new UploadedSheet(text, ListLayout.Deposits, layout.Choices)
          where sheet.IsReadable && sheet.Headings == layout.Headings
          select sheet).FirstOrDefault() ?? new UploadedSheet(text, ListLayout.Deposits, ColumnChoices.None);
 
     public void Remember(UploadedSheet sheet)
     {
+        StoredDownloads stored = Read();
         IEnumerable<StoredLayout> others = stored.Layouts.Where(layout => layout.Headings != sheet.Headings);
         Save(stored with { Layouts = [new(sheet.Headings, sheet.Choices), .. others.Take(MaxLayouts - 1)] });
     }
@@ -51,7 +45,8 @@ internal sealed class DownloadMemory(string path, StoredDownloads stored)
     /// <exception cref="ApiException">There are too many.</exception>
     public void Remember(RowChoices chosen)
     {
-        RowChoices all = new(Merge(chosen.Payers, Choices.Payers), Merge(chosen.Rows, Choices.Rows));
+        StoredDownloads stored = Read();
+        RowChoices all = new(Merge(chosen.Payers, stored.Choices.Payers), Merge(chosen.Rows, stored.Choices.Rows));
         if (all.Payers.Concat(all.Rows).Sum(each => each.Key.Length + each.Value.Length) > MaxChoiceCharacters)
         {
             throw AdminLink.Refuse(
@@ -66,12 +61,24 @@ internal sealed class DownloadMemory(string path, StoredDownloads stored)
         newer.Concat(older).Where(each => each is { Key: not "", Value: not null }).DistinctBy(each => each.Key)
             .ToDictionary();
 
-    private void Save(StoredDownloads next)
+    // Read for each use, because a restore may bring the file back while the page runs.
+    private StoredDownloads Read()
     {
-        DurableFile.Replace(
-            path, JsonSerializer.SerializeToUtf8Bytes(next, PageJson.Default.StoredDownloads), isPrivate: true);
-        stored = next;
+        try
+        {
+            return File.Exists(path)
+                ? VersionedJson.Parse(File.ReadAllText(path), PageJson.Default.StoredDownloads, Format, path)
+                : new StoredDownloads(Format, [], new RowChoices([], []));
+        }
+        catch (IntegrityException damage)
+        {
+            throw new IntegrityException(
+                -1, $"{damage.Message}. Move it aside; the treasurer then chooses the columns and payers again.");
+        }
     }
+
+    private void Save(StoredDownloads next) => DurableFile.Replace(
+        path, JsonSerializer.SerializeToUtf8Bytes(next, PageJson.Default.StoredDownloads), isPrivate: true);
 }
 
 /// <param name="Layouts">The latest first.</param>
