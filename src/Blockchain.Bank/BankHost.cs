@@ -41,6 +41,12 @@ public sealed class BankHost : LoopHost
     /// <summary>Read it only while the loop is not running.</summary>
     internal Core.Ledger.LedgerState Ledger => _app.Services.GetRequiredService<BankStart>().Ledger;
 
+    /// <summary>The stored ledger, which any thread may read.</summary>
+    internal ILedgerStore Store => _app.Services.GetRequiredService<ILedgerStore>();
+
+    /// <summary>Where automatic backups are reported.</summary>
+    internal BackupMonitor Backups => _app.Services.GetRequiredService<BackupMonitor>();
+
     /// <summary>Whether a failover has lost entries that the operator has not cleared.</summary>
     internal bool HasLosses => _app.Services.GetService<LossMonitor>() is { Count: > 0 };
 

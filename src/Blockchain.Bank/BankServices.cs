@@ -63,6 +63,7 @@ public static class BankServices
         services.AddSingleton<InvitationLinks>();
         services.AddSingleton<ForkReceiver>();
         services.AddSingleton<ForkResolver>();
+        services.AddSingleton<BackupMonitor>();
         services.AddSingleton<BankAdmin>();
         services.AddSingleton(static provider => new AccountLimit(OptionsOf(provider).Web?.ClassSize ?? 0));
         services.AddSingleton<Classroom>();

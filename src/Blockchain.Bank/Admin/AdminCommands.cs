@@ -138,6 +138,8 @@ internal static class AdminCommands
             $"admission  {(status.AdmissionOpen ? "open" : "closed")}, opening deposit {status.Deposit}",
             $"lock       {(status.LockHolder is { } holder ? $"held by {holder}" : "free")}",
             $"awaited    {string.Join(", ", status.Awaited.DefaultIfEmpty("none"))}",
+            .. status.BackupTime is { } time ? [$"backup     {time}"] : Array.Empty<string>(),
+            .. status.BackupWarning is { } stale ? [$"warning    {stale}"] : Array.Empty<string>(),
             .. RestoreNotes(status),
             .. LossCommands.StatusLines(status),
             .. (status.ClockWarnings ?? []).Select(warning => $"warning    {warning}"),

@@ -14,7 +14,7 @@ namespace Blockchain.Bank.Admin;
 /// <param name="losses">Null unless the ledger is in PostgreSQL.</param>
 internal sealed class BankAdmin(
     BankService service, Importer? importer = null, Revoker? revoker = null, ForkResolver? forks = null,
-    LossMonitor? losses = null) : IBankCommands
+    LossMonitor? losses = null, BackupMonitor? backups = null) : IBankCommands
 {
     private static readonly StringComparer Names = StringComparer.OrdinalIgnoreCase;
 
@@ -26,6 +26,8 @@ internal sealed class BankAdmin(
         await BankStatus.CollectAsync(service, cancellationToken) with
         {
             Lost = losses is null ? [] : await losses.ListAsync(cancellationToken),
+            BackupTime = backups?.Newest,
+            BackupWarning = backups?.Warning,
         };
 
     /// <inheritdoc/>

@@ -127,6 +127,9 @@ internal sealed partial class BankLog(ILogger logger)
     [LoggerMessage(1020, LogLevel.Error, "cannot answer a request: {Reason}")]
     private partial void StoreFailed(string reason);
 
+    [LoggerMessage(1021, LogLevel.Error, "the backup failed: {Reason}")]
+    public partial void BackupFailed(string reason);
+
     [LoggerMessage(1040, LogLevel.Warning, "lost the ledger and returned to standby: {Reason}")]
     public partial void LedgerLost(string reason);
 

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Blockchain.Bank.Admin;
 using Blockchain.Bank.Failover;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
@@ -11,7 +12,9 @@ internal sealed class BankMetrics
     /// <summary>Name of the bank's meter.</summary>
     public const string Meter = "Blockchain.Bank";
 
-    public BankMetrics(IMeterFactory meters, BankService service, ILedgerStore store, LossMonitor? losses = null)
+    public BankMetrics(
+        IMeterFactory meters, BankService service, ILedgerStore store, BackupMonitor backups,
+        LossMonitor? losses = null)
     {
         Meter meter = meters.Create(Meter);
         meter.CreateObservableCounter(
@@ -29,6 +32,9 @@ internal sealed class BankMetrics
             description: "Connected followers outside the lock group.");
         meter.CreateObservableGauge(
             "blockchain_standby_banks", () => store.Standbys, description: "Standby banks.");
+        meter.CreateObservableGauge(
+            "blockchain_backup_overdue", () => backups.Warning is null ? 0 : 1,
+            description: "1 while real books, or a bank with --backup, have no current backup.");
         meter.CreateObservableGauge(
             "blockchain_lost_entries", () => losses?.Count ?? 0,
             description: "Confirmed entries that a failover has lost, until the operator clears them.");

@@ -1,7 +1,9 @@
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Cli.Ledgers;
+using Blockchain.Cli.Treasurer;
 using Blockchain.Client.Backup;
+using Blockchain.Commands.Settings;
 using Blockchain.Core;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
@@ -22,28 +24,19 @@ internal static class BankBackup
     /// <param name="store">A PostgreSQL ledger to read directly; null for the bank in the folder.</param>
     public static Task<BackupResult> CreateAsync(
         LedgerFolder bank, PostgresAddress? store, string path, CancellationToken cancel) =>
-        BackupFolder.CreateAsync(path, async () =>
-        {
-            bank.EnsureNoInterruptedRestore();
-            if (!File.Exists(bank.Key))
-            {
-                throw new CliException(ExitCode.Failed, $"there is no bank.key in {bank.Path}. Check --data.");
-            }
+        CreateAsync(bank, path, target => ReadIntoAsync(target, bank, store, cancel), new ParallelAudit(), cancel);
 
-            LedgerFolder backup = new(path);
-            using (SqliteLedgerStore target = SqliteLedgerStore.Open(backup))
-            {
-                await ReadIntoAsync(target, bank, store, cancel);
-                target.Close();
-            }
+    /// <summary>Backs up the bank that runs in this process.</summary>
+    public static Task<BackupResult> CreateAsync(
+        LedgerFolder bank, LiveLedger source, string path, ParallelAudit audit, CancellationToken cancel) =>
+        CreateAsync(bank, path, target => Task.FromResult(Copy(source, target, source.Policy, cancel)), audit, cancel);
 
-            Array.ForEach(Directory.GetFiles(path, "lock*"), FolderOwner.Delete);
-            CopySecrets(bank, backup);
-            AuditReport report = await BackupSource.AuditBankAsync(backup, new ParallelAudit(), cancel);
-            return report.Fault is { } fault
-                ? throw new IntegrityException(fault.Index, fault.Explanation)
-                : ResultOf(path, report);
-        });
+    /// <summary>The treasurer's columns and payers, which are beside a bank's folder.</summary>
+    public static string PayersOf(LedgerFolder bank) =>
+        Path.Combine(new DataFolders(Path.GetDirectoryName(bank.Path)!).Treasurer, DownloadMemory.FileName);
+
+    /// <summary>Their copy in a backup.</summary>
+    public static string PayersIn(LedgerFolder backup) => Path.Combine(backup.Path, DownloadMemory.FileName);
 
     /// <summary>Restores a backup to a place that has no ledger, or continues an interrupted restore. The bank will
     /// wait for every account.</summary>
@@ -69,6 +62,7 @@ internal static class BankBackup
         };
         LedgerState ledger = Copy(source, target, policy, cancel);
         target.Close();
+        RestorePayers(backup, bank);
         CopySecrets(backup, bank);
         RestoreTarget.Finish(bank);
         string[] unclaimed =
@@ -95,6 +89,32 @@ internal static class BankBackup
         target.Close();
         return report;
     }
+
+    private static Task<BackupResult> CreateAsync(
+        LedgerFolder bank, string path, Func<ILedgerStore, Task> fill, ParallelAudit audit, CancellationToken cancel) =>
+        BackupFolder.CreateAsync(path, async () =>
+        {
+            bank.EnsureNoInterruptedRestore();
+            if (!File.Exists(bank.Key))
+            {
+                throw new CliException(ExitCode.Failed, $"there is no bank.key in {bank.Path}. Check --data.");
+            }
+
+            LedgerFolder backup = new(path);
+            using (SqliteLedgerStore target = SqliteLedgerStore.Open(backup))
+            {
+                await fill(target);
+                target.Close();
+            }
+
+            Array.ForEach(Directory.GetFiles(path, "lock*"), FolderOwner.Delete);
+            CopySecrets(bank, backup);
+            BackupFolder.CopySecret(PayersOf(bank), PayersIn(backup));
+            AuditReport report = await BackupSource.AuditBankAsync(backup, audit, cancel);
+            return report.Fault is { } fault
+                ? throw new IntegrityException(fault.Index, fault.Explanation)
+                : ResultOf(path, report);
+        });
 
     private static BackupResult ResultOf(string path, AuditReport report) =>
         new(path, null, report.Count, report.Head.ToString());
@@ -190,6 +210,16 @@ internal static class BankBackup
         if (stored < blocks.Count)
         {
             target.Append(new LedgerBatch(target.Count, [.. blocks.Skip(stored)], hashes[stored..], null));
+        }
+    }
+
+    // Payers that have outlived the bank's folder are at least as new as the backup's, so they stay.
+    private static void RestorePayers(LedgerFolder backup, LedgerFolder bank)
+    {
+        if (File.Exists(PayersIn(backup)))
+        {
+            FolderOwner.CreateFolder(Path.GetDirectoryName(PayersOf(bank))!, BackupFolder.PrivateFolder);
+            BackupFolder.CopySecret(PayersIn(backup), PayersOf(bank));
         }
     }
 

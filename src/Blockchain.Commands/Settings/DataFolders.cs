@@ -15,7 +15,7 @@ public sealed record DataFolders(string Root)
     /// <summary>Folder that holds one folder per client.</summary>
     public string Clients => Path.Combine(Root, "clients");
 
-    /// <summary>Folder of the treasurer's page. It is not part of a backup.</summary>
+    /// <summary>Folder of the treasurer's page. A backup has only its columns and payers.</summary>
     internal string Treasurer => Path.Combine(Root, "treasurer");
 
     /// <summary>Data folder of the bank and the clients that <c>ui</c> starts by itself.</summary>

@@ -139,6 +139,12 @@ public sealed record BankStatusDto(
 
     /// <summary>Confirmed entries that a failover has lost; null from a bank before 0.9.0.</summary>
     public LostEntryDto[]? Lost { get; init; }
+
+    /// <summary>When the bank took its newest backup, in UTC; null if it has taken none since its start.</summary>
+    public string? BackupTime { get; init; }
+
+    /// <summary>Why there is no current backup; null if there is one, or if play money needs none.</summary>
+    public string? BackupWarning { get; init; }
 }
 
 /// <summary>One account in <see cref="BankStatusDto"/>.</summary>

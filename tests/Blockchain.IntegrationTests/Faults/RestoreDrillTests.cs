@@ -62,8 +62,8 @@ public sealed class RestoreDrillTests : IAsyncLifetime
 
         Task load = Task.WhenAll(PayAsync(clients[0], "bob"), PayAsync(clients[1], "alice"));
         await MoreTransfersAsync(clients);
-        await RunAsync(Bank, Guide("Back up")[0]);
-        await RunAsync("drill-alice", Guide("Back up")[1]);
+        await RunAsync(Bank, Guide("Back up by hand")[0]);
+        await RunAsync("drill-alice", Guide("Back up by hand")[1]);
         await MoreTransfersAsync(clients);
 
         bank.Kill();

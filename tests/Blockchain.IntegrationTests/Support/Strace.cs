@@ -21,6 +21,14 @@ public static class Strace
         string.Create(CultureInfo.InvariantCulture, $"--inject=fsync,fdatasync:error=EIO:when={from}+"),
     ];
 
+    /// <summary>What to put before a program to kill it at a system call on a path.</summary>
+    /// <param name="when">Which of a thread's matching calls, from 1.</param>
+    public static string[] KilledAt(string calls, string path, int when, string log) =>
+    [
+        "strace", "--follow-forks", "--output", log, $"--trace={calls}", "--trace-path", path,
+        string.Create(CultureInfo.InvariantCulture, $"--inject={calls}:signal=KILL:when={when}"),
+    ];
+
     private static string? Probe()
     {
         if (!OperatingSystem.IsLinux())

@@ -153,6 +153,7 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
         await CheckAsync("member");
         (await _page.Page.Locator("a[href*=claim]").CountAsync()).Should().Be(0);
         await _page.GoAsync("Status", "Status");
+        await _page.SeeAsync("The bank has no current backup");
         await CheckAsync("status");
         await _club.StopBankAsync();
         await _page.GoAsync("Members", "Status");

@@ -39,6 +39,16 @@ public sealed class ParallelAuditTests
     }
 
     [Fact]
+    public void A_resumed_audit_on_one_core_finds_a_false_signature_in_the_first_new_request()
+    {
+        ParallelAudit audit = new() { UsesOneCore = true, CheckedBlocks = StartOf(200) };
+
+        audit.Run(Hashed(WithMore(WithMore(Blocks.Value, StartOf(200)), StartOf(199))), default);
+
+        audit.Ledger.Finish(null).Fault!.Index.Should().Be(StartOf(200));
+    }
+
+    [Fact]
     public void A_hash_that_fits_only_the_changed_hash_before_it_does_not_count()
     {
         // From the change on every stored hash fits its neighbours, and none the blocks before.

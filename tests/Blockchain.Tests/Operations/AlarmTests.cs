@@ -121,7 +121,7 @@ public sealed class AlarmTests
         await Site.QuitAsync(client);
     }
 
-    private static async Task<Site> ForkAsync()
+    internal static async Task<Site> ForkAsync()
     {
         Site site = await RestoreTests.LoseATransferAsync();
         await ContinueFromBackupAsync(site, "bob", payee: 2);

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Blockchain.Bank.Postgres;
+using Blockchain.Cli.Operations;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Host;
@@ -22,6 +23,20 @@ public sealed class PostgresOperationsTests(PostgresFixture server)
     [PostgresFact]
     public Task A_reinvitation_survives_a_failover_and_a_restore() =>
         Import.ReinviteTests.SurvivesAsync(server.NewLedger);
+
+    [PostgresFact]
+    public async Task The_bank_backs_itself_up()
+    {
+        await using BackedUpSite bank =
+            await BackedUpSite.StartAsync(new Site { Store = PostgresAddress.Parse(server.NewLedger()) });
+        await bank.OpenAsync("alice");
+        await bank.Site.AdminAsync("suspend", "alice");
+
+        (await bank.CheckAsync()).Should().BeNull();
+
+        (await BackedUpSite.VerifyAsync(bank.Latest)).Should().Be(bank.Site.Bank.Blocks);
+        BackupEntry.List(bank.Folder).Single().Settings.Should().Contain("alice");
+    }
 
     [PostgresFact]
     public async Task A_live_backup_is_restored_only_to_an_empty_database()

@@ -22,6 +22,13 @@ public sealed class ParallelAudit
     /// <summary>The audit. Its end is judged behind <see cref="Complete"/>.</summary>
     public LedgerAudit Ledger { get; }
 
+    /// <summary>Whether to leave the other cores to a bank that runs in this process.</summary>
+    internal bool UsesOneCore { get; init; }
+
+    /// <summary>How many of the first blocks an earlier audit has checked. The signatures of their requests are
+    /// skipped, so the caller must know from a hash that they are the same blocks.</summary>
+    internal long CheckedBlocks { get; init; }
+
     /// <summary>Audits records and waits for everything that was started.</summary>
     /// <param name="records">The records in order.</param>
     public void Run(IEnumerable<RawBlock> records, CancellationToken cancellation)
@@ -52,6 +59,11 @@ public sealed class ParallelAudit
 
     private void Take(RequestClaim claim)
     {
+        if (claim.Start < CheckedBlocks)
+        {
+            return;
+        }
+
         _claims.Add(claim);
         _transfers += claim.Request.Transfers.Count;
         if (_claims.Count >= ClaimsAtOnce || _transfers >= TransfersAtOnce)
@@ -77,7 +89,10 @@ public sealed class ParallelAudit
         _transfers = 0;
         Lazy<RequestClaim?> check = new(() => RequestClaim.FindFalse(claims, SharedKeyCache.Scheme));
         _checks.Enqueue(check);
-        _ = Task.Run(() => check.Value);
+        if (!UsesOneCore)
+        {
+            _ = Task.Run(() => check.Value);
+        }
     }
 
     private void Finish(Lazy<RequestClaim?> check)

@@ -24,7 +24,8 @@ const names = all =>
     list(all.length > MAX_NAMES ? [...all.slice(0, MAX_NAMES), `${all.length - MAX_NAMES} more`] : all);
 
 /** @param {import("./types.js").BankStatus} status @returns {Warning[]} */
-export function warningsOf({ state, awaited, missingFrom, lost, clockWarnings, admissionOpen, deposit, accounts }) {
+export function warningsOf(
+    { state, awaited, missingFrom, lost, clockWarnings, backupWarning, admissionOpen, deposit, accounts }) {
     /** @param {(account: import("./types.js").AccountStatus) => unknown} test */
     const those = test => accounts.filter(test).map(account => account.name);
     /** @param {string[] | null} who @param {Warning[0]} tone @param {(who: string) => string} words
@@ -43,6 +44,8 @@ export function warningsOf({ state, awaited, missingFrom, lost, clockWarnings, a
         h("ul", { class: "points" }, missing.map(each => h("li", {}, quoted(each.text))))],
         Boolean(clockWarnings?.length) && ["bad", "The bank's clock disagrees with the ledger or with a member's "
             + "device, so entries may be refused or get wrong dates. Ask your operator to check it."],
+        Boolean(backupWarning) && ["warn", "The bank has no current backup, so a failure of its server could lose "
+            + "the books. Tell your operator."],
         admissionOpen && cents(deposit) > 0n && ["warn", "Anyone with the general link can open an account with "
             + `${amount(deposit)} that nobody has paid in. Ask your operator to close admission.`],
         about(those(each => each.suspended && !each.revoked), "plain", who => `Your operator has suspended ${who}.`),
@@ -78,6 +81,7 @@ export function statusScreen({ status }) {
             + "server may have taken over. If this lasts, tell your operator."), again);
     }
     return page("Status", status.state === "serving" && note("good", "The bank is serving."),
+        status.backupTime && hint(`The last backup was taken on ${new Date(status.backupTime).toLocaleString()}.`),
         warningsOf(status).map(([tone, ...content]) => note(tone, content)), again,
         status.state === "serving" && finalizeSection());
 }

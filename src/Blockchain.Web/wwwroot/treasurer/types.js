@@ -5,6 +5,7 @@
  *     recoverableBy: string[] | null }} AccountStatus
  * @typedef {{ state: string, deposit: string, admissionOpen: boolean, awaited: string[], accounts: AccountStatus[],
  *     clockWarnings: string[] | null, missingFrom: string[] | null,
+ *     backupTime: string | null, backupWarning: string | null,
  *     lost: { text: string, repeated: boolean }[] | null }} BankStatus
  * @typedef {{ name: string, balance: string, creditLimit?: string, closed?: boolean, displayName?: string,
  *     managed?: boolean }} Account

@@ -1,0 +1,44 @@
+using System.Globalization;
+using Blockchain.Bank.Service;
+using Microsoft.Extensions.Options;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>Whether the bank has a current backup, for <c>status</c> and the metrics. Any thread may read it. A report
+/// expires, so a backup that hangs is flagged too.</summary>
+internal sealed class BackupMonitor(BankStart start, IOptions<BankOptions> options, TimeProvider time)
+{
+    private volatile Report _last = new("the first one since the start has not finished.", 0, TimeSpan.Zero);
+
+    /// <summary>When the newest backup of this run was taken; null for none.</summary>
+    public string? Newest { get; private set; }
+
+    /// <summary>Why there is no current backup; null if there is one, or if none is needed.</summary>
+    public string? Warning => FindProblem() is { } problem ? $"there is no current backup: {problem}" : null;
+
+    /// <summary>The backup of that time has everything that the bank had at the last check.</summary>
+    /// <param name="lifetime">When the next report is overdue.</param>
+    public void Confirm(DateTimeOffset taken, TimeSpan lifetime)
+    {
+        Newest = taken.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+        _last = new(null, time.GetTimestamp(), lifetime);
+    }
+
+    /// <returns>Whether the problem is a new one.</returns>
+    public bool Fail(string problem) => Interlocked.Exchange(ref _last, new(problem, 0, default)).Problem != problem;
+
+    private string? FindProblem()
+    {
+        if (options.Value.Backup is not { } folder)
+        {
+            return start.Ledger.KeepsRealBooks ? "these are real books, so start the bank with --backup DIR." : null;
+        }
+
+        Report last = _last;
+        return last.Problem ?? (time.GetElapsedTime(last.At) > last.Lifetime
+            ? $"the next one is overdue. Check the disk of {folder}."
+            : null);
+    }
+
+    private sealed record Report(string? Problem, long At, TimeSpan Lifetime);
+}

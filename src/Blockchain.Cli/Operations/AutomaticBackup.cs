@@ -1,0 +1,144 @@
+using Blockchain.Bank;
+using Blockchain.Bank.Store;
+using Blockchain.Cli.Ledgers;
+using Blockchain.Client.Backup;
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Host;
+using Blockchain.Host.Audit;
+using Blockchain.Host.Files;
+
+namespace Blockchain.Cli.Operations;
+
+/// <summary><c>bank --backup</c>: decides when to take a backup, and reports the outcome. No failure of it stops the
+/// bank.</summary>
+internal sealed class AutomaticBackup(BankHost host, BankOptions options, TimeProvider time)
+{
+    // Each backup copies the whole ledger, so this keeps them below 5% of one core.
+    private const int PauseFactor = 20;
+    private const string NotServing = "none is taken until the bank is serving.";
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MinPause = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly LedgerFolder _bank = new(options.Folder);
+    private readonly string _folder = options.Backup!;
+    private Taken? _last;
+
+    /// <summary>The space that a backup leaves free, because the ledger may be on the same disk.</summary>
+    public long ReserveBytes { get; set; } = 32 << 20;
+
+    /// <summary>How long to wait after a backup that took so long.</summary>
+    public static TimeSpan PauseAfter(TimeSpan duration) =>
+        TimeSpan.FromTicks(Math.Clamp(duration.Ticks * PauseFactor, MinPause.Ticks, MaxPause.Ticks));
+
+    /// <summary>Runs the bank and its backups. When told to stop, it first backs up the latest changes.</summary>
+    public async Task ServeAsync(CancellationToken stop)
+    {
+        using CancellationTokenSource end = new(Timeout.InfiniteTimeSpan, time);
+        await using CancellationTokenRegistration limit = stop.Register(() => end.CancelAfter(StopTimeout));
+        CancellationToken ended = end.Token;
+        Task serving = host.WaitAsync(ended);
+
+        // A backup may hang on its disk, so the bank never waits for one to be canceled.
+        await Task.WhenAny(serving, Task.Run(() => RepeatAsync(stop, ended), CancellationToken.None));
+        await end.CancelAsync();
+        await serving;
+    }
+
+    /// <summary>Takes a backup if anything has changed, or if today has none.</summary>
+    /// <returns>The time until the next check.</returns>
+    public async Task<TimeSpan> CheckAsync(CancellationToken cancel)
+    {
+        long start = time.GetTimestamp();
+        try
+        {
+            if (await LiveLedger.TakeAsync(host, cancel) is not { } ledger)
+            {
+                host.Backups.Fail(NotServing);
+                return CheckInterval;
+            }
+
+            DateTimeOffset now = time.GetUtcNow();
+            string settings = BackupEntry.SettingsOf(ledger.Policy, _bank.Invitation, BankBackup.PayersOf(_bank));
+            TimeSpan pause = CheckInterval;
+            if (_last is null || !_last.IsCurrent(ledger.End.Hash, settings, now))
+            {
+                string path = await AddAsync(ledger, now, cancel);
+                _last = new Taken(path, ledger.End, settings, now, time.GetElapsedTime(start));
+                pause = PauseAfter(_last.Duration);
+            }
+
+            host.Backups.Confirm(_last.Time, pause + MinPause + (2 * _last.Duration));
+            return pause;
+        }
+        catch (Exception fault)
+        {
+            string problem = Explain(fault);
+            if (!cancel.IsCancellationRequested && host.Backups.Fail(problem))
+            {
+                host.Service.Log.BackupFailed(problem);
+            }
+
+            return PauseAfter(time.GetElapsedTime(start));
+        }
+    }
+
+    // A store's own advice is to choose another data folder, which would start another ledger.
+    private string Explain(Exception fault) => fault is CliException or IntegrityException
+        ? fault.Message
+        : $"writing to {_folder} failed: {fault.GetBaseException().Message.TrimEnd('.')}. The bank keeps trying.";
+
+    private async Task RepeatAsync(CancellationToken stop, CancellationToken ended)
+    {
+        using CancellationTokenSource wake = CancellationTokenSource.CreateLinkedTokenSource(stop, ended);
+        while (!wake.IsCancellationRequested)
+        {
+            await Task.Delay(await CheckAsync(ended), time, wake.Token)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
+        }
+
+        await CheckAsync(ended);
+    }
+
+    private Task<string> AddAsync(LiveLedger ledger, DateTimeOffset now, CancellationToken cancel)
+    {
+        cancel.ThrowIfCancellationRequested();
+
+        // Creating more than this could put the backups on the bank's own disk, in place of one that is not mounted.
+        if (!Directory.Exists(_last is null ? Path.GetDirectoryName(_folder) ?? _folder : _folder))
+        {
+            throw new CliException(ExitCode.Failed, $"{_folder} is missing. Mount its disk, or create the folder.");
+        }
+
+        FolderOwner.CreateFolder(_folder, BackupFolder.PrivateFolder);
+        ParallelAudit audit = new()
+        {
+            UsesOneCore = true,
+            CheckedBlocks = _last is not null && ledger.Continues(_last.End) ? _last.End.Index + 1 : 0,
+        };
+        return new BackupSeries(_folder).AddAsync(now, ledger.Continues, async path =>
+        {
+            await BankBackup.CreateAsync(_bank, ledger with { BeforePage = EnsureRoom }, path, audit, cancel);
+            _ = await LiveLedger.TakeAsync(host, cancel) ?? throw new CliException(ExitCode.Failed, NotServing);
+        });
+    }
+
+    private void EnsureRoom()
+    {
+        // DriveInfo refuses the network paths of Windows, which are on another disk anyway.
+        if (!_folder.StartsWith(@"\\", StringComparison.Ordinal)
+            && new DriveInfo(_folder).AvailableFreeSpace < ReserveBytes)
+        {
+            throw new CliException(ExitCode.Failed, $"the disk of {_folder} is full. Free some space.");
+        }
+    }
+
+    private sealed record Taken(string Path, Checkpoint End, string Settings, DateTimeOffset Time, TimeSpan Duration)
+    {
+        public bool IsCurrent(Hash head, string settings, DateTimeOffset now) =>
+            (End.Hash, Settings, Time.UtcDateTime.Date) == (head, settings, now.UtcDateTime.Date)
+            && File.Exists(System.IO.Path.Combine(Path, BackupManifest.FileName));
+    }
+}
