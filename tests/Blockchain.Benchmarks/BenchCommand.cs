@@ -105,8 +105,9 @@ internal static class BenchCommand
     };
 
     private static readonly Setting<int> Backup = new(
-        "--backup", "Measure how much a live backup of this many blocks delays transfers.", "BLOCKS", null,
-        Texts.Number(GrowthRun.FewestBlocks, GrowthRun.MostBlocks));
+        "--backup", "Measure how much a live backup of this many blocks delays transfers, and the time and disk space "
+            + "that 'bank --backup' needs for them.",
+        "BLOCKS", null, Texts.Number(GrowthRun.FewestBlocks, GrowthRun.MostBlocks));
 
     private static readonly Setting<int> Import = new(
         "--import", "Measure 'admin import' and 'report' for this many members, and ten times as many.", "N", null,
@@ -219,6 +220,7 @@ internal static class BenchCommand
             scripts/bench --native --wallet 12000
             scripts/bench --recovery
             scripts/bench --backup 1000000
+            scripts/bench --native --callers 1,64 --with-backup --seconds 65
             scripts/bench --import 250
             scripts/bench --deposits 1500
             scripts/bench --list 100000
@@ -235,7 +237,7 @@ internal static class BenchCommand
                 Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging,
                 Tabs.Option, RoundTrip.Option, Bursts.Option, Minutes.Option, Newcomer.Option, Callers.Option, Quick,
                 Program.Option, Native, Json, WalletRun.Blocks.Option, SignerRun.Count.Option, RepeatedRun.Count.Option,
-                PreviewRun.Rows.Option, .. JoinCommand.Options,
+                PreviewRun.Rows.Option, BackupCost.Option, .. JoinCommand.Options,
             ],
             context => context.Settings.Read(RepeatedRun.Count) is > 1 and int runs
                 ? RepeatedRun.RunAsync(runs, context.Settings.Read(Json), context.Stopping)
@@ -297,7 +299,8 @@ internal static class BenchCommand
         options = options with { Data = CreateScratch(options.Data).FullName };
         try
         {
-            return callers is not null ? await CallerRun.RunAsync(options, callers, other, asJson, cancel)
+            return settings.Read(BackupCost.Option) ? await BackupCost.RunAsync(options, callers!, asJson, cancel)
+                : callers is not null ? await CallerRun.RunAsync(options, callers, other, asJson, cancel)
                 : tabs > 0 ? await TabRun.RunAsync(options, tabs, asJson, cancel)
                 : distance is { } far ? await DistanceRun.RunAsync(far, options.Data, other, asJson, cancel)
                 : isGrowth ? await GrowAsync(options, blocks, asJson, cancel)
@@ -525,6 +528,7 @@ internal static class BenchCommand
             settings.Fault("--log-level: cannot be combined with --callers or --quick, which use default options");
         }
 
+        BackupCost.Check(settings, callers is not null && !settings.IsGiven(Against) && settings.IsGiven(Seconds));
         return callers;
     }
 

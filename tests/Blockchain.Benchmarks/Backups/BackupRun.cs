@@ -10,7 +10,8 @@ using Blockchain.Commands.Processes;
 namespace Blockchain.Benchmarks.Backups;
 
 /// <summary>The longest wait for a transfer during a live backup, and for as long again without one.</summary>
-internal sealed record BackupTimes(int Blocks, TimeSpan Backup, TimeSpan Longest, TimeSpan Baseline)
+internal sealed record BackupTimes(
+    int Blocks, TimeSpan Backup, TimeSpan Longest, TimeSpan Baseline, AutomaticTimes Automatic)
 {
     /// <summary>Whether the backup delayed no transfer by more than a second.</summary>
     public bool IsWithinTarget => Longest - Baseline <= TimeSpan.FromSeconds(1);
@@ -22,13 +23,18 @@ internal sealed record BackupTimes(int Blocks, TimeSpan Backup, TimeSpan Longest
         ["backup_s"] = Backup.TotalSeconds,
         ["longest_ms"] = Longest.TotalMilliseconds,
         ["baseline_ms"] = Baseline.TotalMilliseconds,
+        ["first_automatic_s"] = Automatic.First.TotalSeconds,
+        ["later_automatic_s"] = Automatic.Later.TotalSeconds,
+        ["backup_bytes"] = Automatic.Bytes,
     }.ToJsonString();
 
     /// <inheritdoc/>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
         $"{Blocks:N0} blocks backed up in {Backup.TotalSeconds:0.0} s; slowest transfer {Longest.TotalMilliseconds:0} "
-            + $"ms, {Longest / Baseline:0.0} times the {Baseline.TotalMilliseconds:0} ms without a backup");
+            + $"ms, {Longest / Baseline:0.0} times the {Baseline.TotalMilliseconds:0} ms without a backup; "
+            + $"bank --backup takes {Automatic.First.TotalSeconds:0.0} s at first, then "
+            + $"{Automatic.Later.TotalSeconds:0.0} s, and {Automatic.Bytes / 1e6:0.0} MB for each backup");
 }
 
 /// <summary>Backs up a running bank while a client pays. Each of the three is a process.</summary>
@@ -48,6 +54,7 @@ internal static class BackupRun
             File.Move(ClientFolder.MarkPath(ledger.ClientFolderPath), ClientFolder.MarkPath(folder));
         }
 
+        AutomaticTimes automatic = await AutomaticTimes.MeasureAsync(data, cancel);
         await using ChildProcess bank = Checkout.Own.Start(
             "a bank",
             ["bank", "--with-parent", "--json", "--deposit", "1000000", "--listen", "127.0.0.1:0", "--data", data]);
@@ -64,6 +71,6 @@ internal static class BackupRun
         TimeSpan taken = Stopwatch.GetElapsedTime(start);
         TimeSpan longest = await payer.LongestWaitAsync(start, taken, cancel);
         return new BackupTimes(
-            blocks, taken, longest, await payer.LongestWaitAsync(Stopwatch.GetTimestamp(), taken, cancel));
+            blocks, taken, longest, await payer.LongestWaitAsync(Stopwatch.GetTimestamp(), taken, cancel), automatic);
     }
 }

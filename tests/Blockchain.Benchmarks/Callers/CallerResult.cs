@@ -12,7 +12,7 @@ internal sealed record CallerSide(string Key, string Title, CallerLoad Load);
 /// <param name="Sides">This program, followed by its baselines.</param>
 /// <param name="Rounds">The figures of each side.</param>
 internal sealed record CallerResult(
-    int Callers, string? EtcdVersion, IReadOnlyList<CallerSide> Sides, List<CallerFigures>[] Rounds)
+    int Callers, string? EtcdVersion, IReadOnlyList<(string Key, string Title)> Sides, List<CallerFigures>[] Rounds)
 {
     private IEnumerable<(string Key, string Title, CallerFigures Figures)> Rows =>
     [

@@ -55,7 +55,9 @@ internal static class CallerRun
         Console.Error.WriteLine("bench: CPU time and context switches are per payment, without the load generator");
         foreach (int callers in counts)
         {
-            CallerResult result = new(callers, etcdVersion, sides, await MeasureAsync(options, sides, callers, cancel));
+            CallerResult result = new(
+                callers, etcdVersion, [.. sides.Select(side => (side.Key, side.Title))],
+                await MeasureAsync(options, sides, callers, cancel));
             Console.Out.WriteLine(asJson ? result.ToJson() : result.ToTable() + Environment.NewLine);
         }
 

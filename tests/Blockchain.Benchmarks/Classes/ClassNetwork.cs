@@ -30,8 +30,13 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
 
     public Uri Bank => new(_bank);
 
+    public string[] BankOptions { get; init; } = [];
+
     public async Task StartBankAsync(CancellationToken cancel, int deposit = 1_000) => _bank = await ReadAddressAsync(
-        Start("the bank", "bank", "--with-parent", "--listen", "127.0.0.1:0", "--deposit", $"{deposit}"), cancel);
+        Start(
+            "the bank",
+            ["bank", "--with-parent", "--listen", "127.0.0.1:0", "--deposit", $"{deposit}", .. BankOptions]),
+        cancel);
 
     /// <summary>Starts all clients at once, and waits until each has installed a view with all of them.</summary>
     public async Task JoinAsync(int clients, CancellationToken cancel)
