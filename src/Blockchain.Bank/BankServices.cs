@@ -63,7 +63,9 @@ public static class BankServices
         services.AddSingleton<InvitationLinks>();
         services.AddSingleton<ForkReceiver>();
         services.AddSingleton<ForkResolver>();
-        services.AddSingleton<BackupMonitor>();
+        services.AddSingleton(static provider => new BackupMonitor(
+            provider.GetRequiredService<BankStart>().Ledger, OptionsOf(provider).Backup,
+            provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton<BankAdmin>();
         services.AddSingleton(static provider => new AccountLimit(OptionsOf(provider).Web?.ClassSize ?? 0));
         services.AddSingleton<Classroom>();

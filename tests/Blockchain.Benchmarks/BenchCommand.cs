@@ -299,8 +299,7 @@ internal static class BenchCommand
         options = options with { Data = CreateScratch(options.Data).FullName };
         try
         {
-            return settings.Read(BackupCost.Option) ? await BackupCost.RunAsync(options, callers!, asJson, cancel)
-                : callers is not null ? await CallerRun.RunAsync(options, callers, other, asJson, cancel)
+            return callers is not null ? await RunCallersAsync(context, options, callers, other)
                 : tabs > 0 ? await TabRun.RunAsync(options, tabs, asJson, cancel)
                 : distance is { } far ? await DistanceRun.RunAsync(far, options.Data, other, asJson, cancel)
                 : isGrowth ? await GrowAsync(options, blocks, asJson, cancel)
@@ -349,6 +348,11 @@ internal static class BenchCommand
 
         return areEqual ? ExitCode.Done : ExitCode.Integrity;
     }
+
+    private static Task<int> RunCallersAsync(VerbContext run, BenchOptions options, int[] callers, Checkout? other) =>
+        run.Settings.Read(BackupCost.Option)
+            ? BackupCost.RunAsync(options, callers, run.Settings.Read(Json), run.Stopping)
+            : CallerRun.RunAsync(options, callers, other, run.Settings.Read(Json), run.Stopping);
 
     private static async Task<int> CompareAsync(
         BenchOptions options, int[] clients, Checkout other, bool asJson, CancellationToken cancellation)

@@ -1,12 +1,12 @@
 using System.Globalization;
-using Blockchain.Bank.Service;
-using Microsoft.Extensions.Options;
+using Blockchain.Core.Ledger;
 
 namespace Blockchain.Bank.Admin;
 
 /// <summary>Whether the bank has a current backup, for <c>status</c> and the metrics. Any thread may read it. A report
 /// expires, so a backup that hangs is flagged too.</summary>
-internal sealed class BackupMonitor(BankStart start, IOptions<BankOptions> options, TimeProvider time)
+/// <param name="folder">The folder of <c>--backup</c>; null without that option.</param>
+internal sealed class BackupMonitor(LedgerState ledger, string? folder, TimeProvider time)
 {
     private volatile Report _last = new("the first one since the start has not finished.", 0, TimeSpan.Zero);
 
@@ -29,9 +29,9 @@ internal sealed class BackupMonitor(BankStart start, IOptions<BankOptions> optio
 
     private string? FindProblem()
     {
-        if (options.Value.Backup is not { } folder)
+        if (folder is null)
         {
-            return start.Ledger.KeepsRealBooks ? "these are real books, so start the bank with --backup DIR." : null;
+            return ledger.KeepsRealBooks ? "these are real books, so start the bank with --backup DIR." : null;
         }
 
         Report last = _last;

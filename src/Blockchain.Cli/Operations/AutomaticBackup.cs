@@ -1,7 +1,6 @@
 using Blockchain.Bank;
 using Blockchain.Bank.Store;
 using Blockchain.Cli.Ledgers;
-using Blockchain.Client.Backup;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host;
@@ -112,7 +111,7 @@ internal sealed class AutomaticBackup(BankHost host, BankOptions options, TimePr
             throw new CliException(ExitCode.Failed, $"{_folder} is missing. Mount its disk, or create the folder.");
         }
 
-        FolderOwner.CreateFolder(_folder, BackupFolder.PrivateFolder);
+        FolderOwner.CreateFolder(_folder);
         ParallelAudit audit = new()
         {
             UsesOneCore = true,

@@ -17,7 +17,11 @@ internal sealed class BackupSeries(string folder)
 
     private string Latest => Path.Combine(folder, "latest");
 
-    private string NextLink => Path.Combine(folder, "latest.tmp");
+    // Locking makes a folder private, and the operator may have named one that others use.
+    private string LockFolder => Path.Combine(folder, "lock");
+
+    // Here the relative link leads nowhere. .NET would not move a link to a folder over another.
+    private string NextLink => Path.Combine(LockFolder, "latest");
 
     /// <summary>Adds a backup, and then deletes those that are no longer needed.</summary>
     /// <param name="isContinued">Whether the new backup has every block of one that ends there.</param>
@@ -26,7 +30,7 @@ internal sealed class BackupSeries(string folder)
     public async Task<string> AddAsync(
         DateTimeOffset time, Func<Checkpoint, bool> isContinued, Func<string, Task> write)
     {
-        using FolderLock held = FolderLock.Take(folder);
+        using FolderLock held = FolderLock.Take(LockFolder);
         BackupEntry[] earlier = BackupEntry.List(folder);
         if (earlier.FirstOrDefault(each => each.End is not null) is { } newest && !isContinued(newest.End!))
         {
@@ -93,22 +97,10 @@ internal sealed class BackupSeries(string folder)
 
     private void SwitchLink()
     {
-        if (OperatingSystem.IsWindows())
+        if (!OperatingSystem.IsWindows())
         {
-            return;
+            FolderOwner.Move(NextLink, Latest, overwrite: true);
+            DurableFile.FlushFolder(folder);
         }
-
-        if (Directory.Exists(Latest))
-        {
-            // Unlike the methods that move, this renames a link to a folder over another.
-            File.Replace(NextLink, Latest, destinationBackupFileName: null);
-        }
-        else
-        {
-            FolderOwner.Delete(Latest);
-            FolderOwner.MoveFolder(NextLink, Latest);
-        }
-
-        DurableFile.FlushFolder(folder);
     }
 }

@@ -1,7 +1,6 @@
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Cli.Ledgers;
-using Blockchain.Cli.Treasurer;
 using Blockchain.Client.Backup;
 using Blockchain.Commands.Settings;
 using Blockchain.Core;
@@ -33,10 +32,10 @@ internal static class BankBackup
 
     /// <summary>The treasurer's columns and payers, which are beside a bank's folder.</summary>
     public static string PayersOf(LedgerFolder bank) =>
-        Path.Combine(new DataFolders(Path.GetDirectoryName(bank.Path)!).Treasurer, DownloadMemory.FileName);
+        Path.Combine(new DataFolders(Path.GetDirectoryName(bank.Path)!).Treasurer, DataFolders.Downloads);
 
     /// <summary>Their copy in a backup.</summary>
-    public static string PayersIn(LedgerFolder backup) => Path.Combine(backup.Path, DownloadMemory.FileName);
+    public static string PayersIn(LedgerFolder backup) => Path.Combine(backup.Path, DataFolders.Downloads);
 
     /// <summary>Restores a backup to a place that has no ledger, or continues an interrupted restore. The bank will
     /// wait for every account.</summary>
@@ -218,7 +217,7 @@ internal static class BankBackup
     {
         if (File.Exists(PayersIn(backup)))
         {
-            FolderOwner.CreateFolder(Path.GetDirectoryName(PayersOf(bank))!, BackupFolder.PrivateFolder);
+            FolderOwner.CreateFolder(Path.GetDirectoryName(PayersOf(bank))!);
             BackupFolder.CopySecret(PayersIn(backup), PayersOf(bank));
         }
     }

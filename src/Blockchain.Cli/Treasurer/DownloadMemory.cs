@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Blockchain.Commands.Settings;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Files;
 using Blockchain.Host.Http;
@@ -9,8 +10,6 @@ namespace Blockchain.Cli.Treasurer;
 /// here and never in the ledger. Use it for one request at a time.</summary>
 internal sealed class DownloadMemory(string path)
 {
-    public const string FileName = "downloads.json";
-
     private const int Format = 1;
     private const int MaxLayouts = 20;
 
@@ -22,7 +21,7 @@ internal sealed class DownloadMemory(string path)
     /// <exception cref="IntegrityException">The file is damaged.</exception>
     public static DownloadMemory Load(string folder)
     {
-        DownloadMemory memory = new(Path.Combine(folder, FileName));
+        DownloadMemory memory = new(Path.Combine(folder, DataFolders.Downloads));
         memory.Read();
         return memory;
     }

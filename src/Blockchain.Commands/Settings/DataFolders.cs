@@ -9,6 +9,9 @@ public sealed record DataFolders(string Root)
     /// <summary>Environment variable that names the data folder.</summary>
     public const string Variable = "BLOCKCHAIN_DATA";
 
+    /// <summary>Name of the file with the treasurer's columns and payers.</summary>
+    internal const string Downloads = "downloads.json";
+
     /// <summary>Folder of the bank.</summary>
     public string Bank => Path.Combine(Root, "bank");
 

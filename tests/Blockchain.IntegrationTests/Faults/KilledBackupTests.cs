@@ -19,7 +19,7 @@ public sealed class KilledBackupTests : IDisposable
         (Rename, $"{Scratch}/backup.json.new", 1),
         (Unlink, $"{Scratch}/backup.incomplete", 1),
         (Rename, Scratch, 1),
-        (Rename, "latest.tmp", 1),
+        (Rename, "lock/latest", 1),
         ("fsync", "", 2),
         ("fsync", "", 3),
         (Unlink, $"{Scratch}/ledger.db", 1),

@@ -149,7 +149,7 @@ public sealed class AutomaticBackupTests
     public async Task A_folder_that_cannot_be_written_does_not_advise_another_data_folder()
     {
         await using BackedUpSite bank = await BackedUpSite.StartAsync();
-        Directory.CreateDirectory(Path.Combine(bank.Folder, "lock"));
+        Directory.CreateDirectory(Path.Combine(bank.Folder, "lock", "lock"));
 
         (await bank.CheckAsync()).Should().Match("*writing to *backups failed*").And.NotContain("data folder");
     }

@@ -112,6 +112,7 @@ public sealed class LogTests
             log.AdminDenied("127.0.0.1");
             log.WriteFailure("too many connections", TimeProvider.System);
             log.WriteFailure("too many connections", TimeProvider.System);
+            log.BackupFailed("the disk is full");
             log.InvitationUnreadable("access is denied");
             log.LedgerLost("another bank has taken the ledger over");
             log.BlocksRewritten(3, 4);

@@ -25,8 +25,6 @@ internal sealed record BackupResult(string Path, string? Client, long? Blocks = 
 /// <summary>An owner-only folder with the files of a backup and their manifest.</summary>
 internal static class BackupFolder
 {
-    public const UnixFileMode PrivateFolder = OwnerOnly | UnixFileMode.UserExecute;
-
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>Creates a backup. If that fails, no files are left behind.</summary>
@@ -42,7 +40,7 @@ internal static class BackupFolder
         FolderOwner.CreateFolder(path);
         try
         {
-            Restrict(path, PrivateFolder);
+            Restrict(path, OwnerOnly | UnixFileMode.UserExecute);
         }
         catch (CliException) when (!existed)
         {
