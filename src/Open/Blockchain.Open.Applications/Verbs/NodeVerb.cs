@@ -47,7 +47,7 @@ public static class NodeVerb
         bool takesCommands = context.Settings.Read(settings.Commands);
         context.Settings.ThrowIfFaulty();
         RewardWallet? wallet = options is { Mines: true, Reward: null }
-            ? RewardWallet.Find(new KeyFolder(folders.Wallets, "wallet"))
+            ? RewardWallet.Find(new KeyFolder(folders.Wallets, "wallet"), PassphraseSource.Of(file: null))
             : null;
         options = options with { Reward = options.Reward ?? wallet?.Address };
 
@@ -61,7 +61,8 @@ public static class NodeVerb
         if (!asJson && wallet is { } made)
         {
             Console.Out.WriteLine(
-                $"rewards go to the wallet '{RewardWallet.DefaultName}': {made.Path}, not encrypted");
+                $"rewards go to the wallet '{RewardWallet.DefaultName}': {made.Path}, "
+                    + (made.IsEncrypted ? "encrypted" : "not encrypted"));
         }
 
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(context.Stopping);

@@ -32,7 +32,7 @@ internal sealed class Signer
         KeyFolder folder = new(DataFolders.Find(data).Wallets, "wallet");
         if (name == RewardWallet.DefaultName)
         {
-            RewardWallet.Find(folder);
+            RewardWallet.Find(folder, passphrases);
         }
 
         return OwnerKeys.Open(folder, name, passphrases);

@@ -144,7 +144,7 @@ internal static class VoteVerb
             [voter, Passphrase.Option, Data.Option, Json],
             context =>
             {
-                VoterKeys keys = Keys(context);
+                VoterKeys keys = Keys(context, Passphrases(context));
                 context.Settings.ThrowIfFaulty();
                 string id = VotingNames.Of(context.Parsed.GetRequiredValue(voter).Trim());
                 if (id.Length == 0)
@@ -205,7 +205,8 @@ internal static class VoteVerb
         DataFolders folders = DataFolders.Find(context.Settings.Read(Data));
         NetworkPin network = new();
         OutboxContext outbox = new(folders.Root, tell) { Attempt = context.Attempt };
-        Func<INodeApi, VoteSession> make = Session(context, id, network, outbox);
+        PassphraseSource passphrases = Passphrases(context);
+        Func<INodeApi, VoteSession> make = Session(context, id, network, outbox, passphrases);
         if (named is not null)
         {
             return await NodeAccess.UseAsync(named, node => run(make(node)));
@@ -216,7 +217,7 @@ internal static class VoteVerb
         await using NodeAtHand node = new(choice.FindAsync, cancellation =>
         {
             choice.EnsureDefaultNetwork();
-            return StartNodeAsync(folders, logs, tell, cancellation);
+            return StartNodeAsync(folders, passphrases, logs, tell, cancellation);
         });
         Uri address = await node.FindAsync(context.Stopping);
         return await NodeAccess.UseAsync(address, api => run(make(api)), node.FindAsync);
@@ -224,9 +225,10 @@ internal static class VoteVerb
 
     /// <summary>Whoever wants to vote need not know what a node is: without one there is no vote.</summary>
     private static async Task<LocalNode> StartNodeAsync(
-        DataFolders folders, Logs logs, Action<string> tell, CancellationToken cancellation)
+        DataFolders folders, PassphraseSource passphrases, Logs logs, Action<string> tell,
+        CancellationToken cancellation)
     {
-        RewardWallet reward = RewardWallet.Find(new KeyFolder(folders.Wallets, "wallet"));
+        RewardWallet reward = RewardWallet.Find(new KeyFolder(folders.Wallets, "wallet"), passphrases);
         NodeOptions options = new()
         {
             Parameters = NetworkParameters.Open(NetworkParameters.Local),
@@ -248,7 +250,7 @@ internal static class VoteVerb
     }
 
     private static Func<INodeApi, VoteSession> Session(
-        VerbContext context, string? id, NetworkPin network, OutboxContext outbox)
+        VerbContext context, string? id, NetworkPin network, OutboxContext outbox, PassphraseSource passphrases)
     {
         string? election = context.Settings.Read(Election);
         if (election is null && !context.Settings.IsGiven(Election))
@@ -256,7 +258,7 @@ internal static class VoteVerb
             context.Settings.Fault("--election is missing: it names the election, for example --election board");
         }
 
-        VoterKeys keys = Keys(context);
+        VoterKeys keys = Keys(context, passphrases);
         int depth = context.Settings.Read(Confirmations);
         TimeSpan patience = context.Settings.Read(Patience);
         context.Settings.ThrowIfFaulty();
@@ -267,14 +269,12 @@ internal static class VoteVerb
 
     /// <summary>A dialogue has no place for a passphrase, so that one counts only when a file or the environment
     /// has it.</summary>
-    private static VoterKeys Keys(VerbContext context)
+    private static PassphraseSource Passphrases(VerbContext context) => new(context.Settings.Read(Passphrase), null);
+
+    private static VoterKeys Keys(VerbContext context, PassphraseSource passphrases)
     {
-        string? file = context.Settings.Read(Passphrase);
         string? data = context.Settings.Read(Data);
         context.Settings.ThrowIfFaulty();
-        bool isGiven = file is not null
-            || Environment.GetEnvironmentVariable(PassphraseSource.Variable) is { Length: > 0 };
-        string? passphrase = isGiven ? new PassphraseSource(file, null).Get("the voters") : null;
-        return new VoterKeys(new KeyFolder(DataFolders.Find(data).Voters, "voter's key"), passphrase);
+        return new VoterKeys(new KeyFolder(DataFolders.Find(data).Voters, "voter's key"), passphrases.Given());
     }
 }

@@ -19,6 +19,9 @@ internal sealed class PassphraseSource(string? file, Func<string, string>? typed
     /// <summary>The longest passphrase, in characters.</summary>
     public const int MaxLength = 1_024;
 
+    // The file may be a pipe, which can be read only once.
+    private string? _fromFile;
+
     /// <summary>The option that names a file.</summary>
     /// <param name="description">What it does; null for that of a verb that asks at the terminal.</param>
     public static Setting<string?> Option(string? description = null) => new(
@@ -43,9 +46,9 @@ internal sealed class PassphraseSource(string? file, Func<string, string>? typed
     /// <exception cref="CliException">There is none, or the two differ.</exception>
     public string Choose(string what)
     {
-        if (Given() is { } given)
+        if (ChooseIfGiven() is { } given)
         {
-            return Checked(given, isNew: true);
+            return given;
         }
 
         if (typed is null)
@@ -59,11 +62,15 @@ internal sealed class PassphraseSource(string? file, Func<string, string>? typed
             : throw new CliException(ExitCode.Usage, "the two passphrases differ, so nothing was written.");
     }
 
-    private string? Given()
+    /// <summary>The passphrase for a new key from the file or the environment; null for none.</summary>
+    public string? ChooseIfGiven() => Given() is { } given ? Checked(given, isNew: true) : null;
+
+    /// <summary>The passphrase from the file or the environment; null for none.</summary>
+    public string? Given()
     {
         if (file is not null)
         {
-            return Checked(FirstLine(file));
+            return _fromFile ??= Checked(FirstLine(file));
         }
 
         return Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } variable ? Checked(variable) : null;

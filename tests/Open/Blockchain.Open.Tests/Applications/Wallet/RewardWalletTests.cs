@@ -18,7 +18,7 @@ public sealed class RewardWalletTests
                 () =>
                 {
                     start.SignalAndWait();
-                    return RewardWallet.Find(new KeyFolder(folder.Path, "wallet"));
+                    return RewardWallet.Find(new KeyFolder(folder.Path, "wallet"), new(null, null));
                 },
                 TaskCreationOptions.LongRunning)));
 
