@@ -111,6 +111,9 @@ internal sealed class BackupSource(string title, string path) : LedgerSource(tit
     internal override Task<Checkpoint?> RequestCheckpointAsync(long block, CancellationToken cancellation) =>
         IntactLedger().RequestCheckpointAsync(block, cancellation);
 
+    internal override Task<bool> HasForkAsync(CancellationToken cancellation) =>
+        Manifest.Client is null ? IntactLedger().HasForkAsync(cancellation) : Task.FromResult(false);
+
     private static bool Has(string folder, string file) => File.Exists(Path.Combine(folder, file));
 
     private static AuditReport Empty(AuditFault? fault) => new(0, default, 0, 0, Money.Zero, 0, null, fault);

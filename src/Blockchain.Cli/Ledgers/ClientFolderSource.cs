@@ -18,6 +18,8 @@ public sealed class ClientFolderSource(string title, string folder) : LedgerSour
     /// <inheritdoc/>
     public override string Kind => "client";
 
+    internal string Folder => folder;
+
     internal bool IsRunning => RunningAddress.Find(folder) is not null;
 
     /// <inheritdoc/>
@@ -58,7 +60,7 @@ public sealed class ClientFolderSource(string title, string folder) : LedgerSour
     /// <summary>Asks the client's bank: a client that ran one script has left before the next checkpoint.</summary>
     internal override async Task<Checkpoint?> RequestCheckpointAsync(long block, CancellationToken cancellation)
     {
-        if (FindIdentity() is not { Ledger: { } ledger, BankKey: { } bankKey } identity)
+        if (IdentityIn(folder) is not { Ledger: { } ledger, BankKey: { } bankKey } identity)
         {
             return null;
         }
@@ -85,7 +87,11 @@ public sealed class ClientFolderSource(string title, string folder) : LedgerSour
     internal override Task<bool> HasForkAsync(CancellationToken cancellation) =>
         Task.FromResult(new ForkMark(folder).IsSet);
 
-    private ClientIdentity? FindIdentity()
+    internal override bool IsForeign(PublicKey? bankKey) =>
+        IdentityIn(folder) is not { } identity || (bankKey is not null && identity.BankKey != bankKey);
+
+    /// <summary>The identity in a client's folder; null if it cannot be read.</summary>
+    internal static ClientIdentity? IdentityIn(string folder)
     {
         try
         {

@@ -45,6 +45,27 @@ public static class KnownBanks
     /// <summary>The invitation of the bank in this data folder; null if it has none.</summary>
     internal static Uri? Own(DataFolders folders) => new Invitation(new LedgerFolder(folders.Bank)).Find();
 
+    /// <summary>The key of this data folder's bank, and those that its clients have recorded.</summary>
+    internal static IEnumerable<PublicKey> Keys(DataFolders folders)
+    {
+        if (StoredLedgerSource.KeyIn(new LedgerFolder(folders.Bank)) is { } own)
+        {
+            yield return own;
+        }
+
+        foreach (string client in Clients(folders))
+        {
+            if (ClientFolderSource.IdentityIn(client)?.BankKey is { } key)
+            {
+                yield return key;
+            }
+        }
+    }
+
+    internal static IEnumerable<string> Clients(DataFolders folders) => Directory.Exists(folders.Clients)
+        ? Directory.GetDirectories(folders.Clients).Order(StringComparer.Ordinal)
+        : [];
+
     private static async Task<ReadAccess> FindBankAccessAsync(
         Uri bank, DataFolders folders, CancellationToken cancellation)
     {
@@ -147,8 +168,7 @@ public static class KnownBanks
             yield return (own, null);
         }
 
-        string[] clients = Directory.Exists(folders.Clients) ? Directory.GetDirectories(folders.Clients) : [];
-        foreach (string client in clients.Order(StringComparer.Ordinal))
+        foreach (string client in Clients(folders))
         {
             if (ClientFolder.FindBank(client) is { } bank)
             {

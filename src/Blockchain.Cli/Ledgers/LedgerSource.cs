@@ -43,9 +43,6 @@ public abstract class LedgerSource(string title) : IDisposable, IBlockSource
     /// <summary>Says that a client has not finished its download, once it was read; null otherwise.</summary>
     internal string? PartialCopyNote => Kind == "client" ? Note : null;
 
-    /// <summary>Whether it comes from a ZIP file. Like an export, that may be anybody's work.</summary>
-    internal bool IsUnpacked { get; init; }
-
     /// <summary>Whether it holds the blocks of a bank's ledger.</summary>
     internal bool IsBankLedger => Kind is "bank" or "client" or "file";
 
@@ -84,12 +81,20 @@ public abstract class LedgerSource(string title) : IDisposable, IBlockSource
     internal virtual Task<Checkpoint?> RequestCheckpointAsync(long block, CancellationToken cancellation) =>
         Task.FromResult<Checkpoint?>(null);
 
-    /// <summary>For a warning only, so a source that cannot tell counts as having no fork.</summary>
+    /// <summary>Whether it may be anybody's work: a file, or a folder in which only the ledger names its bank.
+    /// </summary>
+    /// <param name="bankKey">The key in the ledger; null if that has no blocks.</param>
+    internal virtual bool IsForeign(PublicKey? bankKey) => Kind is "file" or "receipt";
+
+    /// <summary>For a document, which is worth having even if the source cannot tell.</summary>
     internal Task<bool> IsKnownToHaveForkAsync(CancellationToken cancellation) =>
         TryBrieflyAsync(HasForkAsync, cancellation);
 
     /// <summary>Whether its bank or client has stopped on a fork.</summary>
     internal virtual Task<bool> HasForkAsync(CancellationToken cancellation) => Task.FromResult(false);
+
+    /// <summary>Whether it is a bank that may still get back blocks from its members.</summary>
+    internal virtual Task<bool> IsRestoringAsync(CancellationToken cancellation) => Task.FromResult(false);
 
     /// <summary>Gives an optional step a few seconds, and returns the default if it fails.</summary>
     private protected static async Task<T?> TryBrieflyAsync<T>(

@@ -156,7 +156,7 @@ public static partial class LedgerSources
 
         return zip.IsBackup
             ? new BackupSource(path, zip.Folder)
-            : new ClientFolderSource(path, zip.Folder) { IsUnpacked = true };
+            : new ClientFolderSource(path, zip.Folder);
     }
 
     private static UrlSource Address(string text, DataFolders folders)

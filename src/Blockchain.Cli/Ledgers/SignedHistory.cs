@@ -22,8 +22,7 @@ internal sealed record SignedHistory(
             : result);
     }
 
-    /// <summary>Fails a running bank that lacks signed blocks of another ledger, unless it says that it is restoring.
-    /// </summary>
+    /// <summary>Fails a running bank that lacks signed blocks of another ledger.</summary>
     public static async Task<SourceResult> CheckBankAsync(
         UrlSource bank, SourceResult result, SourceResult[] all, CancellationToken cancellation)
     {
@@ -56,10 +55,9 @@ internal sealed record SignedHistory(
 
             string blocks = count == kept.Last ? $"block {count}" : $"blocks {count} to {kept.Last}";
             string lack = $"the bank lacks {blocks}, which it signed in {kept.Source.Title}";
-            AuditFault fault = new(count, AuditFaultKind.WrongCheckpoint, lack);
-            return isRestoring
-                ? result with { Note = $"{lack}. It says that it is being restored, so verify again once it serves" }
-                : result with { Report = report with { Fault = fault }, IsRolledBack = true };
+            string advice = isRestoring ? ". It says that it is being restored, so verify again once it serves" : "";
+            AuditFault fault = new(count, AuditFaultKind.WrongCheckpoint, lack + advice);
+            return result with { Report = report with { Fault = fault }, IsRolledBack = !isRestoring };
         }
         catch (Exception fault) when (fault is not OperationCanceledException and not InvariantException)
         {

@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
 using Blockchain.Bank.Store;
+using Blockchain.Commands.Settings;
 using Blockchain.Core.Audit;
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Audit;
@@ -69,7 +71,7 @@ public sealed class StoredLedgerSource(string title, Func<ILedgerReader> open, F
     /// <summary>Signs a valid ledger with the key beside it, as the bank would at its next start.</summary>
     internal override async Task<Checkpoint?> RequestCheckpointAsync(long block, CancellationToken cancellation)
     {
-        using KeyPair? key = FindKey();
+        using KeyPair? key = FindKey(KeyFolder);
         ParallelAudit audit = new();
         LedgerState ledger = audit.Ledger.Ledger;
         if (key is null || !(await AuditAsync(audit, cancellation)).Holds || key.PublicKey != ledger.BankKey)
@@ -84,17 +86,33 @@ public sealed class StoredLedgerSource(string title, Func<ILedgerReader> open, F
     internal override Task<bool> HasForkAsync(CancellationToken cancellation) =>
         Task.FromResult(ReadPolicy().Fork is not null);
 
+    internal override Task<bool> IsRestoringAsync(CancellationToken cancellation) =>
+        Task.FromResult(ReadPolicy() is { AwaitsAllAccounts: true } or { Missing.Count: > 0 });
+
+    internal override bool IsForeign(PublicKey? bankKey) => KeyFolder is { } folder && KeyIn(folder) != bankKey;
+
+    /// <summary>Whether it is a database server or this data folder's bank, and so not a copy.</summary>
+    internal bool IsStoreOf(DataFolders folders) =>
+        KeyFolder is not { } folder || Path.GetRelativePath(folders.Bank, folder.Path) == ".";
+
+    /// <summary>The public key of the bank in a folder; null if it cannot be read.</summary>
+    internal static PublicKey? KeyIn(LedgerFolder folder)
+    {
+        using KeyPair? key = FindKey(folder);
+        return key?.PublicKey;
+    }
+
     internal BankPolicy ReadPolicy()
     {
         using ILedgerReader ledger = open();
         return StoredPolicy.Parse(ledger.ReadPolicy());
     }
 
-    private KeyPair? FindKey()
+    private static KeyPair? FindKey(LedgerFolder? folder)
     {
         try
         {
-            return KeyFolder is null ? null : BankKeys.LoadOrCreate(KeyFolder, isNew: false);
+            return folder is null ? null : BankKeys.LoadOrCreate(folder, isNew: false);
         }
         catch (StoreFaultException)
         {

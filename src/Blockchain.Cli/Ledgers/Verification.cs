@@ -11,7 +11,7 @@ namespace Blockchain.Cli.Ledgers;
 /// <param name="Kind">As <see cref="LedgerSource.Kind"/>.</param>
 /// <param name="Report">What the audit found; null when the source could not be read at all.</param>
 /// <param name="Hashes">Hash of every block, computed from the bytes read.</param>
-/// <param name="Failure">Why it could not be read, in one line; null when it could.</param>
+/// <param name="Failure">Why it could not be read, or is no proof although it is valid; null otherwise.</param>
 /// <param name="FailureCode">The exit code that goes with it.</param>
 /// <param name="Note">What the audit could not vouch for; null for nothing.</param>
 /// <param name="Finding">What a good source says that is no whole ledger; null for a ledger.</param>
@@ -34,6 +34,12 @@ public sealed record SourceResult(
 
     /// <summary>Which blocks <see cref="Report"/> counts. <see cref="Hashes"/> also has the unconfirmed ones.</summary>
     internal Authentication? Authentication { get; init; }
+
+    /// <inheritdoc cref="LedgerSource.IsForeign"/>
+    internal bool IsForeign { get; init; }
+
+    /// <inheritdoc cref="LedgerSource.HasForkAsync"/>
+    internal bool HasFork { get; init; }
 
     /// <summary>The content of a receipt that is valid on its own; otherwise null.</summary>
     internal Receipt? Receipt { get; init; }
@@ -157,12 +163,14 @@ public static class Verification
             report = counted.Report;
             return new SourceResult(
                 source.Title, source.Kind, report, source.Hashes ?? audit.Ledger.Hashes,
-                Note: NoteOf(source, audit.Ledger, bankKey), Finding: source.Finding,
+                Note: source.Note, Finding: source.Finding,
                 BankKey: KeyHashOf(source, audit.Ledger))
             {
                 FaultLine = report.Fault is { } found ? source.LineOf(found.Index) : null,
                 Recency = Recency.Of(source, audit.Ledger.History.LatestMs(report.Count)),
                 Authentication = counted,
+                IsForeign = IsForeign(source, audit.Ledger),
+                HasFork = report.Holds && await source.HasForkAsync(cancellation),
                 Receipt = report.Holds ? (source as ReceiptSource)?.Content : null,
             };
         }
@@ -194,16 +202,12 @@ public static class Verification
     /// <summary>Decides how much of an audited source counts.</summary>
     internal static Authentication Authenticate(
         LedgerSource source, LedgerAudit audit, AuditReport report, string? bankKey) => source.IsBankLedger
-        ? Authentication.Of(audit, report, isForeign: source.Kind == "file" || source.IsUnpacked, bankKey)
+        ? Authentication.Of(audit, report, IsForeign(source, audit), bankKey)
         : new Authentication(Authentication.CheckBank(report, source.BankKey, bankKey));
 
-    /// <summary>What the audit of a source could not prove; null for nothing.</summary>
-    internal static string? NoteOf(LedgerSource source, LedgerAudit audit, string? bankKey) =>
-        bankKey is not null || (source.Kind is not ("file" or "receipt") && !source.IsUnpacked)
-            ? source.Note
-            : (source.Note is null ? string.Empty : $"{source.Note}; ")
-                + "the file alone cannot prove that the key in it is the bank's. The hash of this key is "
-                + $"{KeyHashOf(source, audit)}; ask the bank for the hash of its key, and give that with --bank-key";
+    /// <inheritdoc cref="LedgerSource.IsForeign"/>
+    internal static bool IsForeign(LedgerSource source, LedgerAudit audit) =>
+        source.IsForeign(audit.Ledger.Count > 0 ? audit.Ledger.BankKey : null);
 
     private static string? KeyHashOf(LedgerSource source, LedgerAudit audit) =>
         (source.BankKey ?? (audit.Ledger.Count > 0 ? audit.Ledger.BankKey : null)) is { } key

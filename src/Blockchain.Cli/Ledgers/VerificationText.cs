@@ -53,7 +53,7 @@ public static class VerificationText
         {
             json.WriteStartObject();
             json.WriteString("command", "verify");
-            json.WriteBoolean("holds", results.All(result => result.Report is { Holds: true }) && parting is null);
+            json.WriteBoolean("holds", results.All(Holds) && parting is null);
             json.WriteStartArray("sources");
             foreach (SourceResult result in results)
             {
@@ -67,6 +67,8 @@ public static class VerificationText
 
         return Encoding.UTF8.GetString(bytes.ToArray());
     }
+
+    private static bool Holds(SourceResult result) => result is { Report.Holds: true, Failure: null };
 
     private static string Describe(SourceResult result)
     {
@@ -89,7 +91,7 @@ public static class VerificationText
         }
 
         string note = string.Concat(result.Recency.Describe(TimeProvider.System.GetUtcNow()).Append(result.Note)
-            .OfType<string>().Select(line => $"{Environment.NewLine}  {line}"));
+            .Append(result.Failure).OfType<string>().Select(line => $"{Environment.NewLine}  {line}"));
         if (result.Finding is { } finding)
         {
             return $"{result.Title}: good: {finding}{note}";
@@ -101,7 +103,8 @@ public static class VerificationText
         string tail = report.Unfinished == 0
             ? string.Empty
             : $"; not counted: the last {Plural(report.Unfinished, "block")} (incomplete request or view change)";
-        return $"{result.Title}: good: {Plural(report.Count, "block")}, head {report.Head.Short}, "
+        string verdict = result.Failure is null ? "good" : "valid, but NOT PROVEN";
+        return $"{result.Title}: {verdict}: {Plural(report.Count, "block")}, head {report.Head.Short}, "
             + $"{Plural(report.Transfers, "transfer")}, "
             + $"{Plural(report.Accounts, "account")} with {report.Total} in all, "
             + $"{counted.Summary}{tail}{sums}{unconfirmed}{note}";
@@ -114,12 +117,14 @@ public static class VerificationText
             _ when result.Checks.Any(check => check.IsContradicted) => "BAD: a ledger contradicts this receipt",
             { Report.Fault: { } fork } => $"BAD: {fork.Explanation}. This receipt",
             { Checks.Count: > 0, IsInLedger: false } => "valid, but NOT CONFIRMED by the ledger",
+            _ when receipt.Outcome != Outcome.Success => "valid, but NOT PAID",
+            { Failure: not null } => "valid, but NOT PROVEN",
             _ => "good",
         };
         return
         [
             $"{result.Title}: {verdict}: {result.Finding}",
-            receipt.Outcome == Outcome.Success ? null : "this transfer was aborted, and moved no money",
+            result.Failure,
             .. result.Checks.Select(check => check.Explanation).DefaultIfEmpty(
                 "a receipt alone does not prove that the ledger still holds it, or that an account's owner signed it. "
                     + "To check that, verify it together with the ledger"),
@@ -198,7 +203,7 @@ public static class VerificationText
         json.WriteString("source", result.Title);
         json.WriteString("kind", result.Kind);
         AuditReport? report = result.Report;
-        json.WriteBoolean("holds", report is { Holds: true });
+        json.WriteBoolean("holds", Holds(result));
         json.WriteString("failure", result.Failure);
         json.WriteString("note", result.Note);
         json.WriteString("bankKey", result.BankKey);

@@ -1,3 +1,4 @@
+using Blockchain.Commands.Settings;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -13,17 +14,20 @@ namespace Blockchain.Cli.Ledgers;
 /// <param name="Count">How many of its blocks count.</param>
 internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, long Count)
 {
-    private const string Forked =
-        "warning: the ledger has forked (ALARM), so other copies may have other balances. Resolve the fork before you "
-            + "rely on these figures (docs/restore.md)";
-
     /// <inheritdoc cref="Authentication.Caveat"/>
     public string? Caveat { get; private init; }
 
     /// <summary>Lines that say what is left out, and what the audit could not prove.</summary>
-    public IReadOnlyList<string> Notes { get; private init; } = [];
+    public IReadOnlyList<string> Notes { get; init; } = [];
 
     public Recency Recency { get; private init; }
+
+    /// <inheritdoc cref="LedgerSource.IsForeign"/>
+    public bool IsForeign { get; private init; }
+
+    private bool HasCheckpoint { get; init; }
+
+    private bool HasExpectedKey { get; init; }
 
     /// <param name="bankKey">The expected hash of the bank's key; null for any.</param>
     /// <exception cref="IntegrityException">The ledger does not verify.</exception>
@@ -47,17 +51,15 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
                 : new IntegrityException(fault.Index, fault.Explanation);
         }
 
-        string?[] notes =
-        [
-            counted.Caveat, .. VerificationText.ListUnconfirmed(counted),
-            Verification.NoteOf(source, audit.Ledger, bankKey),
-            await source.IsKnownToHaveForkAsync(cancellation) ? Forked : null,
-        ];
+        string?[] notes = [counted.Caveat, .. VerificationText.ListUnconfirmed(counted), source.Note];
         VerifiedLedger ledger = new(source, audit.Ledger.Ledger, counted.Report.Count)
         {
             Caveat = source.PartialCopyNote ?? counted.Caveat,
             Recency = Recency.Of(source, audit.Ledger.History.LatestMs(counted.Report.Count)),
             Notes = [.. notes.OfType<string>()],
+            IsForeign = Verification.IsForeign(source, audit.Ledger),
+            HasCheckpoint = counted.Report.Checkpoint is not null,
+            HasExpectedKey = bankKey is not null,
         };
 
         // Unconfirmed blocks and an unfinished request must not add accounts, move dates, or make a period final.
@@ -66,15 +68,19 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
             : ledger with { State = await ledger.ReplayAsync(cancellation) };
     }
 
-    /// <summary>For output that decides about money, where a caveat would get lost. A stale copy passes.</summary>
-    /// <exception cref="CliException">The source is a client's copy whose download has not finished.</exception>
-    public void EnsureComplete()
+    /// <summary>Checks that the ledger is the work of a bank that the user trusts.</summary>
+    /// <returns>The objection to a copy that no bank has signed, and that no key could help; otherwise null.</returns>
+    /// <exception cref="CliException">Nothing but the source itself names its bank.</exception>
+    public Objection? Authenticate(DataFolders folders)
     {
-        if (Source.PartialCopyNote is { } partial)
+        if (!IsForeign || HasExpectedKey)
         {
-            throw new CliException(
-                ExitCode.Failed, $"{Source.Title}: {partial}. Use another copy, or let the client finish first.");
+            return null;
         }
+
+        return !HasCheckpoint ? Objection.Unsigned
+            : KnownBanks.Keys(folders).Contains(State.BankKey) ? null
+            : throw Objection.UnknownBank.About(Source);
     }
 
     /// <summary>Gives readers of the same period their blocks, in one pass over the source.</summary>

@@ -7,13 +7,12 @@ namespace Blockchain.Cli.Operations;
 /// <summary>What the treasurer must know about the source of a closing list, which its blocks do not show.</summary>
 internal static class ClosingSource
 {
-    private const string Compare = "Compare it with members' copies before you import the list: use 'diff'.";
-
     public static IEnumerable<string> Warnings(LedgerSource source)
     {
         if (source is not StoredLedgerSource stored)
         {
-            yield return $"this is a copy, which may lack the latest payments. {Compare}";
+            yield return "this is a copy, which may lack the latest payments. Compare it with members' copies before "
+                + "you import the list: use 'diff'.";
             yield break;
         }
 
@@ -23,16 +22,6 @@ internal static class ClosingSource
         }
 
         BankPolicy policy = stored.ReadPolicy();
-        if (policy.Fork is { } fork)
-        {
-            yield return $"this bank is in ALARM: {fork.Holder} has a different history. {Compare}";
-        }
-
-        if (policy.AwaitsAllAccounts || policy.Missing.Count > 0)
-        {
-            yield return $"this bank has not finished a restore, so its balances may be out of date. {Compare}";
-        }
-
         if (policy.Deposit != Money.Zero && (policy.IsDepositChosen || policy.Deposit != BankPolicy.Default.Deposit))
         {
             yield return $"start the successor with --deposit {policy.Deposit}, or new accounts open with 0.00.";

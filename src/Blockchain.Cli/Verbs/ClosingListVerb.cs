@@ -42,8 +42,8 @@ internal sealed class ClosingListVerb
         (string? key, string? path) = (settings.Read(_bankKey), settings.Read(_output));
         string? data = settings.Read(_data);
         settings.ThrowIfFaulty();
-        using LedgerSource source =
-            LedgerSources.FindOne(context.Parsed.GetRequiredValue(_source), DataFolders.Find(data));
+        DataFolders folders = DataFolders.Find(data);
+        using LedgerSource source = LedgerSources.FindOne(context.Parsed.GetRequiredValue(_source), folders);
         if (source is UrlSource or StoredLedgerSource { IsLocked: true })
         {
             throw new CliException(
@@ -52,16 +52,15 @@ internal sealed class ClosingListVerb
                     + "and whoever has its key can impersonate it.");
         }
 
-        VerifiedLedger ledger =
-            await VerifiedLedger.AuditAsync(await source.ResolveAsync(context.Stopping), key, context.Stopping);
-        ledger.EnsureComplete();
+        (VerifiedLedger ledger, BankComparison comparison) =
+            await BankComparison.AuditAsync(source, key, folders, context.Stopping);
         ClosingList list = new(ledger.State);
         if (list.Count == 0)
         {
             throw new CliException(ExitCode.Failed, $"{source.Title} has no open accounts.");
         }
 
-        list.Warnings.AddRange(ClosingSource.Warnings(ledger.Source));
+        list.Warnings.AddRange(ClosingSource.Warnings(comparison.Bank ?? source));
         await (path is null
             ? Console.Out.WriteAsync(list.Csv)
             : OutputFile.WriteAsync(
@@ -73,6 +72,8 @@ internal sealed class ClosingListVerb
             .. ledger.Notes, NotCarriedOver, .. list.Warnings.Select(warning => $"warning: {warning}"),
         ];
         await Console.Error.WriteLineAsync(string.Join(Environment.NewLine, lines));
-        return ExitCode.Done;
+
+        // The list is written all the same: after a theft of its key, a bank may be forked or gone for good.
+        return comparison.Objection is { } objection ? throw objection.About(source) : ExitCode.Done;
     }
 }

@@ -85,25 +85,21 @@ internal sealed class ReconcileVerb
         }
 
         settings.ThrowIfFaulty();
-        using LedgerSource source =
-            LedgerSources.FindOne(context.Parsed.GetRequiredValue(_source), DataFolders.Find(data));
-        LedgerSource found = await source.ResolveAsync(context.Stopping);
+        DataFolders folders = DataFolders.Find(data);
+        using LedgerSource source = LedgerSources.FindOne(context.Parsed.GetRequiredValue(_source), folders);
+        (VerifiedLedger ledger, BankComparison comparison) =
+            await BankComparison.AuditAsync(source, key, folders, context.Stopping);
+        if (comparison.Objection is { } objection)
+        {
+            throw objection.About(source);
+        }
 
-        // Asked first, because a restore may end just after its incomplete ledger was read.
-        bool isRestoring = found is UrlSource { Kind: "bank" } bank && await bank.IsRestoringAsync(context.Stopping);
-        VerifiedLedger ledger = await VerifiedLedger.AuditAsync(found, key, context.Stopping);
-        ledger.EnsureComplete();
         Recency recency = ledger.Recency with { Zone = zone };
         Reconciliation result = Reconciliation.Of(ledger.Source.Title, ledger.State, amount, zone) with
         {
             LastBlockTime = recency.LastBlock?.UtcDateTime,
             Notes = [.. ledger.Notes],
         };
-        if (isRestoring)
-        {
-            result = result with { Notes = [.. result.Notes, "the bank is being restored, and may still lack blocks"] };
-        }
-
         string[] lines =
         [
             $"{result.Source}: verified up to block {result.LastBlock}",

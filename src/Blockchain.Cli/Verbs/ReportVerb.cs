@@ -2,7 +2,6 @@ using System.CommandLine;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
-using Blockchain.Host;
 using Blockchain.Host.Statements;
 
 namespace Blockchain.Cli.Verbs;
@@ -67,6 +66,6 @@ internal sealed class ReportVerb
         }
 
         await job.WriteAsync(job.Format.Render(report.Build()));
-        return ExitCode.Done;
+        return job.Conclude();
     }
 }

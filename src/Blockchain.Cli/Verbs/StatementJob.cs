@@ -1,5 +1,7 @@
 using System.Text;
 using Blockchain.Cli.Ledgers;
+using Blockchain.Commands.Settings;
+using Blockchain.Host;
 using Blockchain.Host.Statements;
 
 namespace Blockchain.Cli.Verbs;
@@ -9,8 +11,12 @@ namespace Blockchain.Cli.Verbs;
 internal sealed record StatementJob(
     LedgerSource Source, Period Period, StatementFormat Format, bool WithBom, string? Output) : IDisposable
 {
+    private Objection? _objection;
+
     /// <summary>The expected hash of the bank's key; null for any.</summary>
     public string? BankKey { get; init; }
+
+    public required DataFolders Folders { get; init; }
 
     private string Bom => WithBom ? "\ufeff" : string.Empty;
 
@@ -18,6 +24,8 @@ internal sealed record StatementJob(
     {
         VerifiedLedger ledger =
             await VerifiedLedger.AuditAsync(await Source.ResolveAsync(cancellation), BankKey, cancellation);
+        _objection = ledger.Authenticate(Folders)
+            ?? (await ledger.Source.IsKnownToHaveForkAsync(cancellation) ? Objection.Forked : null);
         foreach (string note in ledger.Notes)
         {
             await Console.Error.WriteLineAsync(note);
@@ -35,6 +43,11 @@ internal sealed record StatementJob(
             await Console.Error.WriteLineAsync(note);
         }
     }
+
+    /// <summary>The exit code, once the documents are written. Those of a fork are needed to resolve it, and an
+    /// unsigned copy may be all that is left of a ledger.</summary>
+    /// <exception cref="CliException">They are no proof.</exception>
+    public int Conclude() => _objection is null ? ExitCode.Done : throw _objection.About(Source);
 
     public void Dispose() => Source.Dispose();
 

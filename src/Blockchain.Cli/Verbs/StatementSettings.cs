@@ -54,8 +54,9 @@ internal sealed class StatementSettings
         }
 
         settings.ThrowIfFaulty();
-        LedgerSource source = LedgerSources.FindOne(context.Parsed.GetRequiredValue(_source), DataFolders.Find(data));
-        return new StatementJob(source, period, format, withBom, path) { BankKey = bankKey };
+        DataFolders folders = DataFolders.Find(data);
+        LedgerSource source = LedgerSources.FindOne(context.Parsed.GetRequiredValue(_source), folders);
+        return new StatementJob(source, period, format, withBom, path) { BankKey = bankKey, Folders = folders };
     }
 
     private (Period Period, StatementFormat Format) ReadRequest(SettingsReader reader)

@@ -38,6 +38,6 @@ internal sealed class StatementVerb
         };
         await job.ReadAsync(ledger, [statement], context.Stopping);
         await job.WriteAsync(job.Format.Render(statement.Build()));
-        return ExitCode.Done;
+        return job.Conclude();
     }
 }

@@ -59,7 +59,7 @@ public static class VerifyVerb
                 BackupSource.LacksManifest(text) ? [new BackupSource(text, text)] : LedgerSources.Find(text, folders)),
         ];
         SourceResult[] results = Array.ConvertAll(
-            await Verification.AuditAllAsync(sources, bankKey, cancellation),
+            Verdicts.Judge(await Verification.AuditAllAsync(sources, bankKey, cancellation), bankKey, folders),
             result => result with { Recency = result.Recency with { Zone = zone } });
         Parting? parting = Verification.FindParting(results);
         Console.Out.WriteLine(asJson

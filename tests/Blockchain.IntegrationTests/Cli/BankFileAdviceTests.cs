@@ -65,7 +65,7 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
         File.Copy(_data.Sub("aside", "bank.key"), _data.Sub("bank", "bank.key"), overwrite: true);
 
         (await RestartAsync(isRestored: true)).Should().Contain(" 10.00");
-        await RunAsync("reconcile ./aside 510");
+        (await RunAsync("verify ./aside")).Should().Contain("510.00 in all");
     }
 
     [FileSwapTheory]
@@ -182,12 +182,12 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
         await RunAsync("admin deposit alice 1");
         await RunAsync(Balance, exit: 4);
 
-        (await RunAsync("reconcile alice 510")).Should().Match("*has forked*Equal*");
+        (await RunAsync("reconcile alice 510", exit: 4)).Should().Contain("has forked");
         await Conditions.UntilAsync(
-            async () => (await RunAsync($"reconcile {_url} 11 --json")).Contains("has forked"), "the bank is in ALARM",
-            ProcessRunner.Patience);
+            async () => (await ProcessRunner.RunAsync(_data, "reconcile", _url, "11")).ExitCode == 4,
+            "the bank is in ALARM", ProcessRunner.Patience);
         await StopAsync(isKilled: false);
-        (await RunAsync("reconcile bank 11")).Should().Contain("has forked");
+        (await RunAsync("reconcile bank 11", exit: 4)).Should().Contain("has forked");
     }
 
     private void Execute(string sql)

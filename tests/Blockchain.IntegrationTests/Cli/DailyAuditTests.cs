@@ -43,8 +43,9 @@ public sealed class DailyAuditTests : IDisposable
         string kept = await File.ReadAllTextAsync(_auditor.Sub("kept.jsonl"));
         await using (ProcessRunner bank = await RollBackAsync("--restored"))
         {
-            (await AuditAsync(4)).Should().ContainAll("is being restored", "fewer signed blocks");
-            (await RunAsync("reconcile", Invitation, "10")).Should().Contain("is being restored");
+            (await AuditAsync(4)).Should().ContainAll("the bank lacks blocks", "is being restored");
+            $"{await ProcessRunner.RunAsync(_office, "reconcile", Invitation, "10")}".Should()
+                .Match("exit 1*is being restored*");
         }
 
         await using ProcessRunner serving = await RollBackAsync();

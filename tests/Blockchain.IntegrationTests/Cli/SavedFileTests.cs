@@ -24,9 +24,10 @@ public sealed class SavedFileTests
 
         foreach ((string command, string expected) in new[]
         {
-            ("verify records.zip", "exit 0*good*cannot prove"), ("report records.zip", "exit 0*42.50"),
+            ("verify records.zip", "exit 1*NOT PROVEN*--bank-key"), ("report records.zip", "exit 1*--bank-key"),
             ("verify key.zip", "exit 0*key and identity of maria"), ("restore key.zip", "exit 2*--name maria"),
             ("restore records.zip --name maria", "exit 1*not a backup"), ("restore key.zip --name maria", "exit 0"),
+            ("verify records.zip", "exit 0*good"), ("report records.zip", "exit 0*42.50"),
             ("verify report.json", "exit 2*not an export"), ("verify report.txt", "exit 2*not an export"),
             ("verify other.zip", "exit 2*Unpack it"), ("verify cut.zip", "exit 1*damaged ZIP"),
             ("verify damaged.jsonl", "exit 4*BAD"),

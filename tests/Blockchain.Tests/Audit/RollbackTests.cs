@@ -30,7 +30,7 @@ public sealed class RollbackTests
         (await RunAsync("verify", address, site.PathOf("kept"))).Should().Be(4);
         (await RunAsync("verify", site.PathOf("kept"), address)).Should().Be(4);
         (await RunAsync("verify", site.PathOf("kept"), site.PathOf("backup"))).Should().Be(0);
-        (await RunAsync("verify", site.PathOf("receipt"), address)).Should().Be(0);
+        (await RunAsync("verify", site.PathOf("receipt"), address)).Should().Be(1);
 
         await site.AdminAsync("deposit", "ann", "6");
         (await AskAgainAsync()).Should().Contain("two histories");

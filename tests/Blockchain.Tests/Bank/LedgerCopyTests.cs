@@ -40,7 +40,7 @@ public sealed class LedgerCopyTests(PostgresFixture server) : IDisposable
         SourceResult[] results = await Task.WhenAll(((string[])[_folder.File("a"), text, _folder.File("b")]).Select(
             source => Verification.AuditAsync(LedgerSources.Find(source, new(_folder.Path)).Single(), default)));
         results.Should().AllSatisfy(result => result.Report!.Holds.Should().BeTrue());
-        results.Select(result => result.Report!.Head).Distinct().Should().ContainSingle();
+        results.Select(result => result.Hashes[^1]).Distinct().Should().ContainSingle();
         results[1].Title.Should().StartWith("PostgreSQL at 127.0.0.1");
     }
 

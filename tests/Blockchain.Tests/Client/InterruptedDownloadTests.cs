@@ -67,7 +67,7 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_partial_copy_gives_no_closing_list_or_reconciliation_but_a_stale_one_does()
+    public async Task A_partial_copy_gives_no_closing_list_but_a_stale_one_does()
     {
         string folder = ClientFolder.PathOf(_network.DataDirectory, "ann");
         string list = Path.Combine(_network.DataDirectory, "closing.csv");
@@ -81,8 +81,9 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
 
         // As after a crash between storing the last page and deleting the mark.
         new DownloadMark(From: 0, Target: Page).Write(folder);
-        (await Cli.CommandLine.RunAsync(["closing-list", folder, "--output", list])).Should().Be(0);
-        (await Cli.CommandLine.RunAsync(["reconcile", folder, "-1"])).Should().Be(5);
+        (await Cli.CommandLine.RunAsync(["closing-list", folder, "--output", list])).Should().Be(1);
+        File.Exists(list).Should().BeTrue();
+        (await Cli.CommandLine.RunAsync(["reconcile", folder, "-1"])).Should().Be(1);
     }
 
     [Fact]

@@ -56,11 +56,11 @@ public sealed class AuthenticationTests : IDisposable
     {
         string export = Export(_forged);
 
-        JsonNode report = await ReportAsync(export, "--to", "1970");
+        JsonNode report = await ReportAsync(export, "--to", "1970", $"--bank-key={_key}");
 
         $"{report["closingBalance"]} {report["final"]}".Should().Be("30.00 false");
         $"{report["note"]}".Should().Match("not final: * 1970-*; block 11 is unconfirmed and not counted");
-        (await CommandLine.RunAsync(["statement", "extra", export])).Should().Be(1);
+        (await CommandLine.RunAsync(["statement", "extra", export, $"--bank-key={_key}"])).Should().Be(1);
     }
 
     [Theory]
@@ -83,7 +83,8 @@ public sealed class AuthenticationTests : IDisposable
         string export = Export(WithView() with { Checkpoint = null });
 
         VerificationText.Describe([await VerifyAsync(export, null)], null).Should().Match("*13 blocks*, unsigned *");
-        $"{(await ReportAsync(export))["note"]}".Should().Contain("unsigned");
+        (await CommandLine.RunAsync(["report", export, "--output", _folder.File("report")])).Should().Be(1);
+        File.ReadAllText(_folder.File("report")).Should().Contain("unsigned");
         foreach (string[] command in (string[][])[["verify"], ["report"], ["statement", "client-1"]])
         {
             (await CommandLine.RunAsync([.. command, export, "--bank-key", _key])).Should().Be(4, command[0]);
@@ -91,9 +92,13 @@ public sealed class AuthenticationTests : IDisposable
     }
 
     [Fact]
-    public async Task A_folder_counts_whole_unless_the_banks_key_is_given()
+    public async Task A_folder_with_its_own_key_counts_whole_unless_the_banks_key_is_given()
     {
-        foreach (string folder in (string[])[WithView().WriteClientFolder(_folder.File("client")), Bank(WithView())])
+        string bank = Bank(WithView());
+        (await VerifyAsync(bank, null)).Report!.Count.Should().Be(11);
+        File.WriteAllText(new LedgerFolder(bank).Key, _real.BankKey.ExportPkcs8PrivateKeyPem());
+
+        foreach (string folder in (string[])[WithView().WriteClientFolder(_folder.File("client")), bank])
         {
             (await VerifyAsync(folder, null)).Report!.Count.Should().Be(13);
             (await VerifyAsync(folder, _key)).Report!.Count.Should().Be(11);

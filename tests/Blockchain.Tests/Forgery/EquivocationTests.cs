@@ -28,6 +28,7 @@ public sealed class EquivocationTests : IDisposable
             Block[] fork = [.. common, .. Enumerable.Range(0, 10).SelectMany(_ => bank.Write(state, honest.Format))];
             Evidence[] pool =
                 [.. await WriteAsync(honest.Blocks, bank, random), .. await WriteAsync(fork, bank, random)];
+            string data = new LedgerFile(common, null).WriteDataFolder(_folder.File("data"));
             for (int round = 0; round < 15; round++)
             {
                 Evidence[] given = random.GetItems(pool, random.Next(2, 4));
@@ -39,10 +40,12 @@ public sealed class EquivocationTests : IDisposable
                     continue;
                 }
 
-                string[] key = random.Next(2) == 0 ? [] : [$"--bank-key={honest.BankKey}"];
-                int exit = await CommandLine.RunAsync(["verify", .. given.Select(each => each.Path), .. key]);
+                string key = random.Next(2) == 0 ? data : $"--bank-key={honest.BankKey}";
+                int exit = await CommandLine.RunAsync(["verify", .. given.Select(each => each.Path), key]);
 
-                exit.Should().Be(contradict ? 4 : 0, $"seed {seed}, round {round}");
+                // A receipt may be of an abort, or of a block that the ledger does not count.
+                int[] expected = contradict ? [4] : given.Any(each => each.Kind == "receipt") ? [0, 1] : [0];
+                exit.Should().BeOneOf(expected, $"seed {seed}, round {round}");
                 kinds.UnionWith(contradict && given is [var first, var second] ? [first.Kind + second.Kind] : []);
             }
         }

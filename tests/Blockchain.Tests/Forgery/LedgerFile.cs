@@ -50,6 +50,16 @@ internal sealed record LedgerFile(IReadOnlyList<Block> Blocks, Checkpoint? Check
         using ChainFile chain = ChainFile.Open(ClientFolder.ChainPath(path), null, out _);
         chain.Append(0, Blocks, hashes);
         CheckpointFile.Write(ClientFolder.MarkPath(path), new StoredMark(hashes.Length, hashes[^1], Checkpoint));
+        string identity = Path.Combine(path, BackupContents.ClientIdentityFile);
+        ClientIdentity client = ClientIdentity.Read(identity) ?? new("client", "http://127.0.0.1:1", 1, null, null);
+        (client with { Ledger = hashes[0], BankKey = ((Block.View)Blocks[0]).BankKey }).Write(identity);
         return path;
+    }
+
+    /// <summary>Writes a data folder whose client knows this bank, and returns the option that names it.</summary>
+    public string WriteDataFolder(string path)
+    {
+        WriteClientFolder(ClientFolder.PathOf(path, "client"));
+        return $"--data={path}";
     }
 }

@@ -24,7 +24,7 @@ public sealed class ReceiptCheckTests : IDisposable
         SourceResult[] results = [await Verification.AuditAsync(Source(Write(await ReceiptAsync(7))), default)];
 
         VerificationText.Describe(results, null).Should()
-            .Match("*ABORT*, signed by the bank*moved no money*alone does not prove*").And.NotContain("payer");
+            .Match("*NOT PAID*ABORT*, signed by the bank*alone does not prove*").And.NotContain("payer");
         JsonNode json = JsonNode.Parse(VerificationText.ToJson(results, null))!["sources"]![0]!["receipt"]!;
         $"{json["status"]} {json["reason"]} {json["from"]} {json["to"]} {json["amount"]} {json["inLedger"]}"
             .Should().Be("ABORT INSUFFICIENT_FUNDS 3 1 11.00 false");
@@ -91,7 +91,7 @@ public sealed class ReceiptCheckTests : IDisposable
         });
         string ledger = new LedgerFile(_real.Blocks, null).WriteExport(_folder.File("ledger"));
 
-        (await CommandLine.RunAsync(["verify", forged])).Should().Be(exit);
+        (await CommandLine.RunAsync(["verify", forged, Data()])).Should().Be(exit);
         Verifiers.ExpectFromPython(File.ReadAllText(forged), exit, "block");
         (await CommandLine.RunAsync(["verify", forged, ledger])).Should().Be(4);
     }
@@ -112,6 +112,8 @@ public sealed class ReceiptCheckTests : IDisposable
         new ExportTests.BlockSource(_real.Blocks, _real.CheckpointAt(index)),
         _real.Blocks[index].Movement!.Value.Transfer.Id, default);
 
+    private string Data() => new LedgerFile(_real.Blocks, null).WriteDataFolder(_folder.File("data"));
+
     private string Write(Receipt receipt)
     {
         File.WriteAllBytes(_folder.File("receipt"), receipt.ToBytes());
@@ -129,6 +131,7 @@ public sealed class ReceiptCheckTests : IDisposable
         ($"{shown["ledgers"]![0]!["verdict"]}", (bool)shown["inLedger"]!, (bool)json["holds"]!).Should()
             .Be((verdict, verdict == "held", verdict != "contradicted"));
         VerificationText.Describe(results, null).Contains("receipt: good").Should().Be(verdict == "held");
-        (await CommandLine.RunAsync(["verify", .. paths])).Should().Be(verdict == "contradicted" ? 4 : 0);
+        (await CommandLine.RunAsync(["verify", .. paths, Data()])).Should()
+            .Be(verdict == "contradicted" ? 4 : verdict == "held" && ledger.Checkpoint is not null ? 0 : 1);
     }
 }

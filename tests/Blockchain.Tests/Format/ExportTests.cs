@@ -16,7 +16,7 @@ public sealed class ExportTests : IDisposable
     public void Dispose() => File.Delete(_path);
 
     [Fact]
-    public async Task A_file_as_it_was_exported_is_good_and_says_that_it_cannot_prove_the_banks_key()
+    public async Task A_file_as_it_was_exported_is_valid_and_belongs_to_one_bank()
     {
         byte[] file = await WriteAsync(Known.Ledger);
 
@@ -26,8 +26,6 @@ public sealed class ExportTests : IDisposable
 
         result.Report!.Fault.Should().BeNull();
         result.Report.Checkpoint!.Index.Should().Be(7);
-        result.Note.Should().Contain("cannot prove").And.Contain(result.BankKey);
-        known.Note.Should().BeNull();
         known.Report!.Holds.Should().BeTrue();
         other.Report!.Fault!.Explanation.Should().Contain("another bank");
     }

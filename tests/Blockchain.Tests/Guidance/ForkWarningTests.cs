@@ -1,5 +1,5 @@
 using Blockchain.Bank.Store;
-using Blockchain.Cli.Ledgers;
+using Blockchain.Cli;
 using Blockchain.Tests.Operations;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Tests.Guidance;
 
-/// <summary>The check for a fork only adds a warning, so its failure must not stop a report.</summary>
+/// <summary>If the check for a fork fails, there is no verdict, but still a report.</summary>
 [Slow]
 public sealed class ForkWarningTests : IAsyncLifetime
 {
@@ -30,9 +30,7 @@ public sealed class ForkWarningTests : IAsyncLifetime
             store.WritePolicy("{");
         }
 
-        using LedgerSource source = StoredLedgerSource.Of("bank", _site.Folder);
-
-        (await VerifiedLedger.AuditAsync(source, null, default)).State.Total.ToString().Should().Be("10.00");
+        await ShouldOnlyReportAsync("bank");
     }
 
     [Fact]
@@ -44,9 +42,16 @@ public sealed class ForkWarningTests : IAsyncLifetime
         proxy.Run(ForwardAsync);
         await proxy.StartAsync();
 
-        using UrlSource source = new("bank", new Uri(proxy.Urls.Single()));
+        await ShouldOnlyReportAsync(proxy.Urls.Single());
+    }
 
-        (await VerifiedLedger.AuditAsync(source, null, default)).State.Total.ToString().Should().Be("10.00");
+    private async Task ShouldOnlyReportAsync(string source)
+    {
+        string data = $"--data={_site.Data}";
+        (await CommandLine.RunAsync(["report", source, "--output", _site.PathOf("report"), data])).Should().Be(0);
+        File.ReadAllText(_site.PathOf("report")).Should().Contain("10.00");
+        (await CommandLine.RunAsync(["verify", source, data])).Should().NotBe(0);
+        (await CommandLine.RunAsync(["reconcile", source, "10", data])).Should().NotBe(0);
     }
 
     private async Task ForwardAsync(HttpContext context)

@@ -73,7 +73,6 @@ public sealed class ClosingListTests
     [Theory]
     [InlineData("clean.tar.gz", "bank", "*paid by hand*account numbers change*admission was closed*erin*")]
     [InlineData("clean.tar.gz", "clients/alice", "*this is a copy*")]
-    [InlineData("alarm.tar.gz", "bank", "*is in ALARM*")]
     public async Task What_could_move_wrong_money_at_the_successor_is_named(string archive, string path, string warning)
     {
         using TemporaryFolder data = new();
@@ -86,7 +85,7 @@ public sealed class ClosingListTests
     }
 
     [Fact]
-    public async Task A_running_bank_is_refused_and_a_restored_folder_warns_of_its_age_and_deposit()
+    public async Task A_running_bank_is_refused_and_a_restored_folder_fails_and_warns_of_its_deposit()
     {
         await using Site site = await Site.StartAsync(options => options.Deposit = Money.Zero);
         await site.ImportAsync();
@@ -96,8 +95,9 @@ public sealed class ClosingListTests
         await site.LoseBankAsync();
         await site.RestoreAsync();
 
+        (await CommandLine.RunAsync(["closing-list", "bank", "--data", site.Data])).Should().Be(1);
         string.Concat(ClosingSource.Warnings(StoredLedgerSource.Of("bank", site.Folder))).Should()
-            .ContainAll("has not finished a restore", "--deposit 0.00");
+            .Contain("--deposit 0.00");
     }
 
     [Fact]

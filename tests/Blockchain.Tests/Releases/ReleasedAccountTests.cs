@@ -47,7 +47,8 @@ public sealed class ReleasedAccountTests : IAsyncLifetime
 
         await ReleasedLedgerTests.ShouldMatchAsync(_site.PathOf("records"), expected);
 
-        (await CommandLine.RunAsync(["verify", _site.PathOf("records")])).Should().Be(0);
+        string key = await ReleasedLedgerTests.KeyOptionAsync(Release.PathOf("records.zip"));
+        (await CommandLine.RunAsync(["verify", _site.PathOf("records"), key])).Should().Be(0);
     }
 
     [Fact]

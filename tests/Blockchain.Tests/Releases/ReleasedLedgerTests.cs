@@ -159,6 +159,10 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
         (await Verification.AuditAsync(Source(file), default)).Report!.Holds.Should().BeFalse();
     }
 
+    /// <summary>The option that a reader would get from the operator of this ledger's bank.</summary>
+    internal static async Task<string> KeyOptionAsync(string path) =>
+        $"--bank-key={(await Verification.AuditAsync(Source(path), default)).BankKey}";
+
     internal static LedgerSource Source(string text) =>
         LedgerSources.FindOne(text, new DataFolders(AppContext.BaseDirectory));
 

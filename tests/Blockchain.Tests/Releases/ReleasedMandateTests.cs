@@ -81,7 +81,8 @@ public abstract class ReleasedMandateTests(string version) : IAsyncLifetime
     [InlineData("statement.csv", "statement", "alice")]
     public async Task The_export_gives_the_spreadsheets_that_the_release_wrote(string file, params string[] command)
     {
-        string[] options = ["--format", "csv", "--output", _elsewhere.File(file)];
+        string key = await ReleasedLedgerTests.KeyOptionAsync(Release.PathOf("export.jsonl"));
+        string[] options = ["--format", "csv", "--output", _elsewhere.File(file), key];
 
         (await CommandLine.RunAsync([.. command, Release.PathOf("export.jsonl"), .. options])).Should().Be(0);
 

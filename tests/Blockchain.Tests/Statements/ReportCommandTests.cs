@@ -24,7 +24,7 @@ public sealed class ReportCommandTests : IDisposable
         foreach (JsonNode? line in accounts)
         {
             string single = _folder.File("single");
-            await CommandLine.RunAsync(
+            await RunAsync(
                 ["statement", $"{line!["name"]}", Export, "--format", "json", "--tz=Asia/Tokyo", "--output", single]);
             File.ReadAllText(Path.Combine(Statements, $"{line["account"]}-{line["name"]}.json"))
                 .Should().Be(File.ReadAllText(single)).And.Contain($"\"closingBalance\":\"{line["closingBalance"]}\"");
@@ -62,6 +62,9 @@ public sealed class ReportCommandTests : IDisposable
         Directory.GetFileSystemEntries(Path.GetDirectoryName(Statements)!).Should().BeEmpty();
     }
 
-    private Task<int> ReportAsync(string source, params string[] options) => CommandLine.RunAsync(
+    private static async Task<int> RunAsync(string[] words) =>
+        await CommandLine.RunAsync([.. words, await ReleasedLedgerTests.KeyOptionAsync(Export)]);
+
+    private Task<int> ReportAsync(string source, params string[] options) => RunAsync(
         ["report", source, "--statements", Statements, "--output", _folder.File("report"), .. options]);
 }
