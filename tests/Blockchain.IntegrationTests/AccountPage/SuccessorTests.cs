@@ -77,7 +77,7 @@ public sealed class SuccessorTests(Chromium browser)
         await maria.PressAsync("Open maria");
         await maria.OnAsync("ALARM: the records disagree");
         await club.StopBankAsync();
-        await StartSuccessorAsync(club);
+        await StartSuccessorAsync(club, closingExitCode: 4);
 
         await maria.PressAsync("Use another account");
         await maria.TypeAsync("Invitation", InvitationOf(club, "maria"));
@@ -103,10 +103,11 @@ public sealed class SuccessorTests(Chromium browser)
         return await File.ReadAllTextAsync(await member.DownloadAsync("Download", downloads));
     }
 
-    private static async Task StartSuccessorAsync(Club club)
+    private static async Task StartSuccessorAsync(Club club, int closingExitCode = 0)
     {
         string list = club.Office.Sub("closing.csv");
-        (await RunAsync(0, club.Office, Documented("closing-list bank --output closing.csv", "closing.csv", list)))
+        string[] command = Documented("closing-list bank --output closing.csv", "closing.csv", list);
+        (await RunAsync(closingExitCode, club.Office, command))
             .Errors.Should().ContainAll("idempotency keys", "pending transfers", "unpaid dues");
         Directory.Move(club.Office.Sub("bank"), club.Office.Sub("old-bank"));
         await club.StartBankAsync();
