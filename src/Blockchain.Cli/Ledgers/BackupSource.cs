@@ -1,5 +1,6 @@
 using Blockchain.Bank.Store;
 using Blockchain.Client.Files;
+using Blockchain.Commands.Settings;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Ledger;
 using Blockchain.Host;
@@ -37,7 +38,8 @@ internal sealed class BackupSource(string title, string path) : LedgerSource(tit
     public static bool LacksManifest(string folder)
     {
         LedgerFolder bank = new(folder);
-        string[] ofBank = [bank.Database, bank.Seal, bank.Key, bank.Invitation];
+        string[] ofBank =
+            [bank.Database, bank.Seal, bank.Key, bank.Invitation, Path.Combine(folder, DataFolders.Downloads)];
         string[] files = File.Exists(bank.Key) && File.Exists(bank.Seal) ? ofBank
             : Has(folder, BackupContents.ClientKey)
                 ? [.. BackupContents.ClientFiles.Select(file => Path.Combine(folder, file))]

@@ -176,7 +176,10 @@ public static partial class LedgerSources
     {
         if (BackupSource.IsOne(folder))
         {
-            return [new BackupSource(title, folder)];
+            // A running bank may move the link to its newest backup meanwhile.
+            FileSystemInfo? target = Directory.ResolveLinkTarget(
+                Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder)), returnFinalTarget: true);
+            return [new BackupSource(title, target?.FullName ?? folder)];
         }
 
         if (IsBank(folder))

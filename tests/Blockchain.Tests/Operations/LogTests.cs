@@ -118,6 +118,7 @@ public sealed class LogTests
             log.BlocksRewritten(3, 4);
             log.SettingsRestored("'admin suspend bob'");
             log.EntriesLost(1, "block 3");
+            log.RealBooksBegun(default);
         }
 
         return File.ReadAllLines(folder.File("log"));
