@@ -46,12 +46,12 @@ internal sealed class BackupSeries(string folder)
         string path = Path.Combine(folder, name);
         PrepareLink(name);
         await write(Scratch);
-        FolderOwner.MoveFolder(Scratch, path);
+        SharingRetry.Default.Run(() => FolderOwner.MoveFolder(Scratch, path));
         DurableFile.FlushFolder(folder);
         SwitchLink();
         foreach (BackupEntry old in FindSurplus(BackupEntry.List(folder)).Where(each => isContinued(each.End!)))
         {
-            FolderOwner.MoveFolder(old.Path, Scratch);
+            SharingRetry.Default.Run(() => FolderOwner.MoveFolder(old.Path, Scratch));
             DurableFile.FlushFolder(folder);
             DeleteScratch();
         }
@@ -99,7 +99,7 @@ internal sealed class BackupSeries(string folder)
     {
         if (!OperatingSystem.IsWindows())
         {
-            FolderOwner.Move(NextLink, Latest, overwrite: true);
+            SharingRetry.Default.Run(() => FolderOwner.Move(NextLink, Latest, overwrite: true));
             DurableFile.FlushFolder(folder);
         }
     }

@@ -87,7 +87,7 @@ public sealed class ClosingListTests
     [Fact]
     public async Task A_running_bank_is_refused_and_a_restored_folder_fails_and_warns_of_its_deposit()
     {
-        await using Site site = await Site.StartAsync(options => options.Deposit = Money.Zero);
+        await using Site site = await Site.StartAsync(options => options.Deposit = new Money(2_00));
         await site.ImportAsync();
         (await CommandLine.RunAsync(["closing-list", $"{site.Invitation}", "--data", site.Data])).Should().Be(2);
         (await CommandLine.RunAsync(["closing-list", "bank", "--data", site.Data])).Should().Be(2);
@@ -97,7 +97,7 @@ public sealed class ClosingListTests
 
         (await CommandLine.RunAsync(["closing-list", "bank", "--data", site.Data])).Should().Be(1);
         string.Concat(ClosingSource.Warnings(StoredLedgerSource.Of("bank", site.Folder))).Should()
-            .Contain("--deposit 0.00");
+            .Contain("--deposit 2.00");
     }
 
     [Fact]

@@ -20,7 +20,7 @@ public sealed class ImportTests
         ImportDto plan = await site.ImportAsync(Club.Members, "--dry-run");
         (plan.Total, site.Bank.Blocks).Should().Be(("507.50", 1));
         plan.Rows.Should().OnlyContain(row => row.Status == "READY");
-        Directory.Exists(site.PathOf("bank/invitations")).Should().BeFalse();
+        Directory.GetFileSystemEntries(site.PathOf("bank/invitations")).Should().BeEmpty();
 
         await site.ImportAsync();
         string invitation = File.ReadAllText(site.InvitationFile("maria"));

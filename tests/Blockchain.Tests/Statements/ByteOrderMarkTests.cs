@@ -1,4 +1,5 @@
 using Blockchain.Cli;
+using Blockchain.Cli.Ledgers;
 using Blockchain.Tests.Releases;
 
 namespace Blockchain.Tests.Statements;
@@ -9,7 +10,9 @@ public sealed class ByteOrderMarkTests
     public async Task Only_a_CSV_statement_that_asks_for_the_mark_starts_with_it()
     {
         using TemporaryFolder folder = new();
-        string[] statement = ["statement", "alice", new Release("0.4.0").PathOf("export.jsonl"), "--output"];
+        string export = new Release("0.4.0").PathOf("export.jsonl");
+        string key = (await Verification.AuditAsync(ReleasedLedgerTests.Source(export), default)).BankKey!;
+        string[] statement = ["statement", "alice", export, $"--bank-key={key}", "--output"];
 
         await CommandLine.RunAsync([.. statement, folder.File("plain"), "--format", "csv"]);
         await CommandLine.RunAsync([.. statement, folder.File("marked"), "--format", "csv", "--bom"]);
