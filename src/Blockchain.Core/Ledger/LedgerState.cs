@@ -266,7 +266,7 @@ public sealed class LedgerState
     {
         snapshot.Value((FirstFormat, Format, Head, LastKey, Anchor, BankKey));
         snapshot.Value((Epoch, ViewIndex, ViewToken, _orderedView, _reinvitation, _missing));
-        snapshot.Value((Total, Deposits, Withdrawals, _issued));
+        snapshot.Value((Total, Deposits, Withdrawals, _issued, KeepsRealBooks));
         snapshot.Values<int>(_members);
         snapshot.Each(_accounts, account => account.Save(snapshot));
         snapshot.Pairs(_owners);
@@ -290,7 +290,7 @@ public sealed class LedgerState
             snapshot.Value<(byte, byte, Hash, BlockKey, BlockRef, PublicKey)>();
         (Epoch, ViewIndex, ViewToken, _orderedView, _reinvitation, _missing) =
             snapshot.Value<(int, long, Token, int?, (int, Token, Hash), int)>();
-        (Total, Deposits, Withdrawals, _issued) = snapshot.Value<(Money, Money, Money, long)>();
+        (Total, Deposits, Withdrawals, _issued, KeepsRealBooks) = snapshot.Value<(Money, Money, Money, long, bool)>();
         _members = snapshot.Values<int>();
         snapshot.Each(() => _accounts.Add(Account.Load(snapshot)));
         _accounts.ForEach(account => _names.Add(account.Name, account.Id));
