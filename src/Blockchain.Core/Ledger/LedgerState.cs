@@ -249,7 +249,7 @@ public sealed class LedgerState
     /// <summary>A copy on which to try the next view change. It has no earlier transfers or hashes.</summary>
     internal LedgerState CopyAccounts()
     {
-        LedgerState copy = new() { _issued = _issued, Total = Total };
+        LedgerState copy = new() { _issued = _issued, Total = Total, KeepsRealBooks = KeepsRealBooks };
         copy.Append(new Block.View(Epoch, LastKey, Bookings.LatestMs, [], BankKey) { Format = Format }, LedgerId);
         copy._accounts.AddRange(_accounts.Select(account => account.Copy()));
         _accounts.ForEach(account => copy._names.Add(account.Name, account.Id));
