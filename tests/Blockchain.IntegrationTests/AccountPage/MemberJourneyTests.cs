@@ -72,6 +72,7 @@ public sealed class MemberJourneyTests(Chromium browser)
         await dana.TypeAsync("Up to", "120");
         await dana.PressAsync("Review");
         await dana.ConfirmAsync("Done");
+        await club.RunAsync("admin", "deposit", "dana", "10");
         await club.ActAsAsync("club", "collect dana 3");
         await dana.GoAsync("Overview", "Dana <i>O'Neil</i>");
         await dana.SeeAsync("Collected by");

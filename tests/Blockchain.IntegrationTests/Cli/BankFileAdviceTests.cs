@@ -14,7 +14,7 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
     private readonly string _url = $"http://127.0.0.1:{Ports.Free()}";
     private ProcessRunner _bank = null!;
 
-    private string Bank => $"bank --listen {new Uri(_url).Authority}";
+    private string Bank => $"bank --deposit 10 --listen {new Uri(_url).Authority}";
 
     private string Balance => $"client --name alice --bank {_url} -c balance";
 

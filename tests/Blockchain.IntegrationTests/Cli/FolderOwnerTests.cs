@@ -7,7 +7,7 @@ namespace Blockchain.IntegrationTests.Cli;
 public sealed class FolderOwnerTests(ServiceUser service) : IClassFixture<ServiceUser>, IAsyncLifetime
 {
     private const string Owner = $"{ServiceUser.Id}:{ServiceUser.Id}";
-    private static readonly string[] Bank = ["bank", "--listen", "127.0.0.1:0", "--tls"];
+    private static readonly string[] Bank = ["bank", "--listen", "127.0.0.1:0", "--tls", "--deposit", "10"];
     private readonly TempFolder _data = new();
     private readonly TempFolder _outside = new();
 

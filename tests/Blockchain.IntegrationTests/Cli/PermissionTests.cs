@@ -5,6 +5,7 @@ namespace Blockchain.IntegrationTests.Cli;
 
 public sealed class PermissionTests : IDisposable
 {
+    private const string BankKey = "VCOh6hEHtc930V7zA_xXfHHdcxu40nmkMmT8a0i566k";
     private readonly TempFolder _folder = new();
 
     public PermissionTests() =>
@@ -20,7 +21,7 @@ public sealed class PermissionTests : IDisposable
             trap 'chmod 700 "$top/private"' EXIT
             mkdir -p private/inner && cd private/inner && chmod 0 ..
             export BLOCKCHAIN__VERIFY__JSON=true
-            {ServiceUser.WithoutPrivileges} {TestedProgram.ShellCommand} verify "$top/ledger"
+            {ServiceUser.WithoutPrivileges} {TestedProgram.ShellCommand} verify "$top/ledger" --bank-key={BankKey}
             """);
 
         result.ExitCode.Should().Be(0, "{0}", result);

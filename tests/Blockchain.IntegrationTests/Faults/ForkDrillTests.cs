@@ -150,7 +150,8 @@ public sealed class ForkDrillTests : IAsyncLifetime
 
     private async Task StartBankAsync()
     {
-        _started.Add(_bank = ProcessRunner.Start(_office, [.. Guide("bank"), .. Store]));
+        // Members who join after the first deposit pay from their opening balance.
+        _started.Add(_bank = ProcessRunner.Start(_office, [.. Guide("bank"), "--deposit", "10", .. Store]));
         await _bank.WaitForOutputAsync("blockchain invite");
     }
 
