@@ -45,8 +45,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         ILookup<bool, CsvRecord> byIsBlank = byIsSkipped[true].ToLookup(row => row[header.Amount].Trim() == "");
         ILookup<bool, CsvRecord> byIsMisplaced = titles.ToLookup(title => reader.CountTransferLines(title) > 0);
         List<CsvRecord> transfers = [.. byIsSkipped[false]];
-        var returns = ReturnedRows.Find(
-            header, reader, ledger, transfers, [.. opposite, .. RowFilter.Debits(header, all)]);
+        var returns = ReturnedRows.Find(header, reader, ledger, transfers, opposite, RowFilter.Debits(header, all));
         bool hasDebits = returns.HasOpposite || all.Exists(row => MemberCells.ValueOf(row[header.Amount]) < 0);
         UnusedColumns columns = UnusedColumns.Of(header, transfers, hasDebits);
         EqualRows equal = new(header, reader, all, kept, ledger);

@@ -7,11 +7,13 @@ internal static class ReturnedRows
     private const int MaxDaysFromPayout = 35;
 
     /// <summary>Pairs each row of the opposite sign with at most one payment of the same account and amount.</summary>
-    /// <param name="opposite">The rows that are left out for their direction.</param>
+    /// <param name="opposite">The rows that are left out for their sign.</param>
+    /// <param name="debits">The rows that are left out for a word that may mean a debit.</param>
     /// <returns>A hold for each such payment, a note about the rows that are read as payouts, and whether any of the
-    /// opposite rows has an amount.</returns>
+    /// <paramref name="opposite"/> rows has an amount.</returns>
     public static (RowHold[] Holds, string? Note, bool HasOpposite) Find(
-        ListHeader header, RowReader reader, ListLedger ledger, List<CsvRecord> payments, List<CsvRecord> opposite)
+        ListHeader header, RowReader reader, ListLedger ledger, List<CsvRecord> payments, List<CsvRecord> opposite,
+        IEnumerable<CsvRecord> debits)
     {
         // A statement with a column for each direction has its returns in one where no payment has an amount.
         Lazy<int[]> outgoing = new(() =>
@@ -19,7 +21,7 @@ internal static class ReturnedRows
             .. Enumerable.Range(0, header.Width).Where(column =>
                 header.RoleOf(column) is null && !payments.Exists(row => Magnitude(row[column]) > 0)),
         ]);
-        ILookup<(string?, decimal? Amount), CsvRecord> returns = opposite
+        ILookup<(string?, decimal? Amount), CsvRecord> returns = opposite.Concat(debits)
             .SelectMany(AmountsOf, (row, amount) => (Row: row, Key: (NameOf(row), amount)))
             .ToLookup(each => each.Key, each => each.Row);
         ILookup<(string?, decimal?), DateOnly> withdrawn = ledger.Withdrawals.ToLookup(
@@ -33,7 +35,7 @@ internal static class ReturnedRows
         ];
         string? note = RowFilter.Note("lines read as payouts of withdrawals, and not as returns", payouts.Order());
         RowHold[] holds = Array.ConvertAll(pairs, pair => Describe(pair.Payment.Line, pair.Return.Line, header));
-        return (holds, note, returns.Any(equal => equal.Key.Amount > 0));
+        return (holds, note, opposite.SelectMany(AmountsOf).Any(amount => amount > 0));
 
         // A return goes to the payer, whichever member the treasurer has chosen for a single row.
         string? NameOf(CsvRecord row) => row.Payer is [_, ..] payer

@@ -4,6 +4,7 @@ using Blockchain.Client.Files;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Remote;
 using Blockchain.Core.Ledger;
+using Blockchain.Host.Files;
 
 namespace Blockchain.Tests.Client;
 
@@ -82,6 +83,21 @@ public sealed class InterruptedOrderTests : IAsyncLifetime
         await RunAsync(Rent);
         (await PaidAsync()).Should().HaveCount(paid);
         await RunAsync($"send {id}", exit: 1, on: _bob);
+    }
+
+    [Fact]
+    public async Task A_damaged_list_of_unreported_payments_stops_the_client_until_it_is_deleted()
+    {
+        string path = Path.Combine(Folder, "unreported");
+        await _alice.DisposeAsync();
+        await File.WriteAllTextAsync(path, "damaged");
+
+        await FluentActions.Awaiting(RestartAsync).Should().ThrowAsync<StoreFaultException>()
+            .WithMessage($"cannot read {path}*Delete it*");
+
+        File.Delete(path);
+        await RestartAsync();
+        await RunAsync(Rent);
     }
 
     [Fact]

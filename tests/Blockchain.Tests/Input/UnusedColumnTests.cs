@@ -117,6 +117,17 @@ public sealed class UnusedColumnTests
             .Columns.Conflicts.Should().HaveCount(conflicts);
 
     [Theory]
+    [InlineData("x", "-")]
+    [InlineData("C", "D")]
+    public void A_filtered_row_does_not_show_that_the_others_are_credits(string chosen, string other) =>
+        AmountList.Parse(
+                Encoding.UTF8.GetBytes(
+                    $"to,amount,key,Richtung,Group\nann,30.00,a,Gutschrift,{chosen}\nbob,40.00,b,Belastung,{chosen}\n"
+                        + $"cy,5.00,c,Gutschrift,{other}\n"),
+                ListLayout.Deposits, new() { Where = [$"Group={chosen}"] }, ListLedger.Empty)
+            .Columns.Conflicts.Should().ContainSingle();
+
+    [Theory]
     [InlineData("pay-grade-column.csv", "5.00 6.00")]
     [InlineData("pay-egyptian-pounds.csv", "5.00 6.00")]
     [InlineData("pay-surname.csv", "5.00")]

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Blockchain.Core.Ledger;
+using Blockchain.Host.Files;
 
 namespace Blockchain.Client.Files;
 
@@ -14,7 +15,10 @@ internal sealed class UnreportedFile
     public UnreportedFile(ClientFolder folder)
     {
         _path = Path.Combine(folder.Path, "unreported");
-        foreach (TransferId id in IdFile.TryRead(_path) ?? [])
+        HashSet<TransferId> listed = IdFile.TryRead(_path) ?? throw new StoreFaultException(
+            $"cannot read {_path}, which lists the payments whose result was never reported. Delete it, and check "
+                + "'history' before you repeat an interrupted order.");
+        foreach (TransferId id in listed)
         {
             if (folder.Ledger.TryFind(id, out long index, out _) && folder.Chain.Read(index, 1)[0].Movement is { } paid)
             {
