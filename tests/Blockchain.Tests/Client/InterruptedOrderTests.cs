@@ -86,16 +86,16 @@ public sealed class InterruptedOrderTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_damaged_list_of_unreported_payments_stops_the_client_until_it_is_deleted()
+    public async Task A_damaged_list_of_unreported_payments_stops_the_client_until_it_is_moved_aside()
     {
         string path = Path.Combine(Folder, "unreported");
         await _alice.DisposeAsync();
         await File.WriteAllTextAsync(path, "damaged");
 
         await FluentActions.Awaiting(RestartAsync).Should().ThrowAsync<StoreFaultException>()
-            .WithMessage($"cannot read {path}*Delete it*");
+            .WithMessage($"cannot read {path}*aside*'statement'*");
 
-        File.Delete(path);
+        File.Move(path, $"{path}.old");
         await RestartAsync();
         await RunAsync(Rent);
     }

@@ -16,8 +16,8 @@ internal sealed class UnreportedFile
     {
         _path = Path.Combine(folder.Path, "unreported");
         HashSet<TransferId> listed = IdFile.TryRead(_path) ?? throw new StoreFaultException(
-            $"cannot read {_path}, which lists the payments whose result was never reported. Delete it, and check "
-                + "'history' before you repeat an interrupted order.");
+            $"cannot read {_path}, which lists the payments whose result was never reported. If its permissions are "
+                + $"right, it is damaged. {StorageAdvice.MoveFile}. {StorageAdvice.RestartClient}");
         foreach (TransferId id in listed)
         {
             if (folder.Ledger.TryFind(id, out long index, out _) && folder.Chain.Read(index, 1)[0].Movement is { } paid)
