@@ -161,6 +161,9 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         {
             if (output.Notice is null)
             {
+                // The response ends once the client has noted the result as reported. The next command relies on that.
+                Task end = reader.ReadToEndAsync(cancellation);
+                await end.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 return output;
             }
 
