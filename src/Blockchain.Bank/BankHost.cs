@@ -35,7 +35,7 @@ public sealed class BankHost : LoopHost
     /// <summary>Number of durable blocks.</summary>
     public long Blocks => _app.Services.GetRequiredService<ILedgerStore>().Count;
 
-    /// <summary>What others need to join, once the bank listens; null when everybody can who reaches it.</summary>
+    /// <summary>What others need to join, once the bank listens; null if only this machine reaches it.</summary>
     public Uri? Invitation { get; private set; }
 
     /// <summary>Read it only while the loop is not running.</summary>
@@ -125,10 +125,14 @@ public sealed class BankHost : LoopHost
         {
             Invitation = general.Renew(WebListening.Advertise(Address, host), Service.BankKey);
         }
-        else if (site is not null)
+        else if (site is not null || Service.KeepsRealBooks)
         {
-            // Only browsers need it.
             general.Renew(Address, Service.BankKey);
+        }
+        else
+        {
+            // On this machine, play money needs none.
+            Service.OnRealBooks = () => general.Renew(Address, Service.BankKey);
         }
 
         general.SetWebSite(site);

@@ -9,6 +9,7 @@ using Blockchain.Core;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Microsoft.AspNetCore.OpenApi;
@@ -119,17 +120,52 @@ public static class BankServices
             provider.GetRequiredService<BankReplay>());
         BankKeys.EnsureFits(provider.GetRequiredService<LedgerFolder>(), keys, start.Ledger);
         provider.GetRequiredService<Invitation>().SkipRevoked(policy.RevokedInvitations, keys);
-        if (options.Restored)
+        if (start.Ledger.KeepsRealBooks && options.Web?.IsUnencrypted == true)
         {
-            StoredPolicy.BeginRestore(store);
+            throw new CliException(ExitCode.Usage, $"these are real books. {OrderRunner.NeedsHttps}");
         }
 
+        HoldIfCopy(provider, start, policy);
         if (policy.Fork is not null)
         {
             provider.GetRequiredService<BranchStore>().ShareFiles();
         }
 
-        return start with { IsDepositChosen = options.ChosenDeposit is not null };
+        return start with
+        {
+            IsDepositChosen = options.ChosenDeposit is not null,
+            IsUnencrypted = options.Web?.IsUnencrypted == true,
+        };
+    }
+
+    // The mark is renewed last, so that a crash in between leaves a copy recognizable.
+    private static void HoldIfCopy(IServiceProvider provider, BankStart start, BankPolicy policy)
+    {
+        (BankOptions options, LedgerFolder folder) = (OptionsOf(provider), provider.GetRequiredService<LedgerFolder>());
+        if (policy.IsRetired && !options.Restored)
+        {
+            throw new StoreFaultException(
+                "'blockchain copy' has moved this ledger to another store, and a bank on both would fork it. Start "
+                    + "the bank on that store. Only if that is lost or was never used, start it here with --restored.");
+        }
+
+        bool isInFolder = start.Store is SqliteLedgerStore;
+        if (start.Ledger.Count > 0 && policy.Hold is null
+            && (options.Restored || (isInFolder && OriginMark.IsCopy(folder))))
+        {
+            Invitation invitation = provider.GetRequiredService<Invitation>();
+            if (isInFolder && invitation.Find() is { } revived)
+            {
+                invitation.Replace(revived);
+            }
+
+            StoredPolicy.Save(start.Store, policy.WithHold(start.Ledger.Bookings.LatestMs));
+        }
+
+        if (isInFolder)
+        {
+            OriginMark.Renew(folder);
+        }
     }
 
     private static async Task<IReadOnlyList<Block>> FetchAsync(

@@ -87,7 +87,13 @@ public static class BankStandby
 
         // Not --advertise: the banks of one ledger may have one name for their clients.
         string self = $"{Environment.MachineName}:{options.Listen[(options.Listen.LastIndexOf(':') + 1)..]}";
-        PostgresStandby standby = new(address, self, Follow, tell) { IsRolledBack = () => seen.NeedsTakeover };
+        PostgresStandby standby = new(address, self, Follow, tell)
+        {
+            IsRolledBack = () => seen.NeedsTakeover,
+
+            // Only at its start. Later, it may be the only one that remembers what a failover loses.
+            RequiresSynchronousReplicas = !options.AllowsAsyncReplicas && seen.Count == 0,
+        };
         PostgresLedgerStore store = await Task.Run(() => standby.TakeAsync(options.Restored, cancel), cancel);
         (store.Appended, store.PolicyWritten) = (seen.OnAppended, seen.OnPolicyWritten);
         if (store.Count > 0 || (seen.Count == 0 && (options.NewLedger || !File.Exists(folder.Key))))
@@ -108,7 +114,7 @@ public static class BankStandby
         void Follow(ILedgerReader ledger)
         {
             // A restore that is stored goes on at any bank, so a later takeover must not begin another.
-            options.Restored = options.Restored && !StoredPolicy.Parse(ledger.ReadPolicy()).AwaitsAllAccounts;
+            options.Restored = options.Restored && StoredPolicy.Parse(ledger.ReadPolicy()).Hold is null;
             bool isFirst = seen.Replay.Ledger.Ledger.Count == 0;
             seen.Follow((ISharedLedger)ledger);
             if (isFirst && seen.Replay.Ledger.Ledger.Count > 0)

@@ -19,7 +19,7 @@ internal static class GroupedHelp
             ("Everyday options", "--listen --data --deposit"),
             ("Network", "--allow-remote --advertise --allow-host --tls --lease"),
             ("Browser clients", "--web --web-title --web-url --web-proxy --web-origin --web-class"),
-            ("Storage and recovery", "--store --restored --new-ledger"),
+            ("Storage and recovery", "--backup --store --allow-async-replicas --restored --new-ledger"),
         ],
         ["client"] =
         [

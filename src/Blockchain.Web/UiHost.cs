@@ -13,6 +13,7 @@ using Blockchain.Web.Processes;
 using Blockchain.Web.Worlds;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -262,11 +263,14 @@ public sealed class UiHost : IAsyncDisposable
     private static void MapReadOnly(WebApplication app, IServiceProvider services, AboutDto about)
     {
         MapPages(app);
-        services.GetRequiredService<FeedEndpoints>().Map(app);
-        services.GetRequiredService<ChainEndpoints>().Map(app);
+        RequestGuard? guard = app.Services.GetService<RequestGuard>();
+        StepCollector collector = services.GetRequiredService<StepCollector>();
+        RouteGroupBuilder ledger = app.MapGroup(string.Empty).AddEndpointFilter((context, next) =>
+            guard is not null && collector.IsPrivate ? guard.DemandKeyAsync(context, next) : next(context));
+        services.GetRequiredService<FeedEndpoints>().Map(ledger);
+        services.GetRequiredService<ChainEndpoints>().Map(ledger);
         services.GetRequiredService<NodeEndpoints>().Map(app);
         WorldEndpoints.Map(app);
-        RequestGuard? guard = app.Services.GetService<RequestGuard>();
         app.MapGet("/api/about", (HttpContext context) =>
             TypedResults.Ok(guard?.HasKey(context) == true ? about with { Command = StartCommand() } : about));
         app.MapGet("/api/player", () => TypedResults.Text(StandalonePage.Template));

@@ -59,13 +59,7 @@ internal static class AdminCommands
     private static AdminAction Revoke(string name) => async (bank, cancel) =>
     {
         RevocationDto result = await bank.RevokeAsync(name, cancel);
-        List<string> lines = [$"the access of {result.Name} {(result.Changed ? "is" : "was already")} revoked"];
-        if (result.InvitationReplaced)
-        {
-            lines.Add($"the general invitation is replaced too. '{Invocation.Command()} invite' prints the new one.");
-        }
-
-        return new(result, [.. lines, .. result.Warnings.Select(warning => $"warning: {warning}")]);
+        return new(result, [.. CloseCommand.Describe(result)]);
     };
 
     private static AdminAction Reinvite(string name) => async (bank, cancel) =>
@@ -91,6 +85,13 @@ internal static class AdminCommands
         {
             yield return Invocation.Here(
                 "next       'blockchain admin resolve' shows both histories, and can end the ALARM.");
+        }
+
+        if (status.Restore is { } restore && status.State != BankStates.Alarm)
+        {
+            yield return $"restored   {RestoreCommands.Describe(restore)}";
+            yield return $"next       {RestoreCommands.OpenEveryDevice}";
+            yield return Invocation.Here("next       'blockchain admin release' lets the bank serve.");
         }
 
         if (status.MissingFrom is [_, ..] holders)

@@ -156,8 +156,15 @@ internal sealed class BankAdmin(
         _books.SetLimitAsync(limit, cancellationToken);
 
     /// <inheritdoc/>
-    public Task<BookingDto> CloseAsync(CloseBody close, CancellationToken cancellationToken) =>
-        _books.CloseAsync(close, cancellationToken);
+    public async Task<BookingDto> CloseAsync(CloseBody close, CancellationToken cancellationToken)
+    {
+        BookingDto closed = await _books.CloseAsync(close, cancellationToken);
+
+        // A caller that hangs up must not leave the account closed and its key valid.
+        return close.DryRun || revoker is null
+            ? closed
+            : closed with { Revocation = await revoker.RevokeAsync(closed.Name, CancellationToken.None) };
+    }
 
     /// <inheritdoc/>
     public Task<UpgradeDto> UpgradeAsync(bool confirm, CancellationToken cancellationToken) =>

@@ -53,6 +53,9 @@ internal static class BankStatus
             Reason = BankStates.Reason(bank),
             ClockWarnings = [.. bank.ClockWarnings],
             MissingFrom = Holders(bank),
+            Restore = bank.Policy.Hold is { BackupMs: var backupMs }
+                ? new RestoreDto(backupMs > 0 ? $"{DateTimeOffset.FromUnixTimeMilliseconds(backupMs):u}" : null)
+                : null,
             SuspendedUnknown = [.. bank.Policy.Suspended.Where(name => !bank.Ledger.HasName(name))],
         };
 

@@ -43,6 +43,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
 
     public Task<BookingDto> DepositAsync(DepositBody body, CancellationToken cancel)
     {
+        OrderRunner.RequireEncryption(service);
         DepositRequest request = Read(body);
         return _orders.RunAsync(bank => Deposit(bank, request, isChecked: false), cancel);
     }
@@ -51,6 +52,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
     /// </summary>
     public Task<DepositBatchDto> DepositAsync(DepositBatchBody batch, CancellationToken cancel)
     {
+        OrderRunner.RequireEncryption(service);
         DepositRequest[] requests = [.. batch.Deposits.Select(Read)];
         return _orders.RunAsync(DepositFirst, cancel);
 

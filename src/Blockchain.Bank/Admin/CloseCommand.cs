@@ -1,3 +1,4 @@
+using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 
@@ -25,9 +26,19 @@ internal static class CloseCommand
                 result,
                 [
                     $"the account of {result.Name} is closed   {BookingCommands.Place(result)}",
+                    .. result.Revocation is { } revocation ? Describe(revocation) : [],
                     .. ConsequencesOf(result).Select(warning => $"warning: {warning}"),
                 ]);
         };
+
+    public static IEnumerable<string> Describe(RevocationDto result) =>
+    [
+        $"the access of {result.Name} {(result.Changed ? "is" : "was already")} revoked",
+        .. result.InvitationReplaced
+            ? [$"the general invitation is replaced too. '{Invocation.Command()} invite' prints the new one."]
+            : Array.Empty<string>(),
+        .. result.Warnings.Select(warning => $"warning: {warning}"),
+    ];
 
     /// <param name="closing">Its result, or that of its dry run.</param>
     public static string[] ConsequencesOf(BookingDto closing) =>

@@ -47,6 +47,7 @@ internal sealed class DepositPlanner
     public static async Task<DepositListDto> PlanAsync(
         BankService service, DepositListBody body, CancellationToken cancel)
     {
+        OrderRunner.RequireEncryption(service);
         ExpectedTotal? expected = Bookkeeper.ReadTotal(body.ExpectTotal);
         return (await CheckAsync(service, body, family: null, cancel)).ToDto(expected);
     }

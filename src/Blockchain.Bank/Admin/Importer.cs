@@ -48,6 +48,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
 
     private async Task<(Snapshot, ImportPlan)> PlanAsync(MemberList list, bool isFromPage, CancellationToken cancel)
     {
+        OrderRunner.RequireEncryption(service);
         Snapshot before = await _orders.RunAsync(TakeSnapshot, cancel);
         if (list.Closing?.BankKey == before.BankKey)
         {

@@ -8,6 +8,10 @@ namespace Blockchain.Bank.Admin;
 /// <summary>Runs the operator's commands that append to the chain. One that is refused writes nothing.</summary>
 internal sealed class OrderRunner(BankService service)
 {
+    public const string NeedsHttps =
+        "Over plain HTTP, others on the network could read them and take the members' keys. Put the web listener "
+        + "behind HTTPS, and start the bank with that address as --web-url (docs/setup.md).";
+
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
 
@@ -23,6 +27,15 @@ internal sealed class OrderRunner(BankService service)
 
     public static ApiException ClockInDoubt(BankProcess bank) =>
         Conflict("clock-in-doubt", string.Join(' ', bank.ClockWarnings.Append("Nothing was changed.")));
+
+    /// <summary>Refuses a deposit or an import, and its dry run, if the books could not be kept private.</summary>
+    public static void RequireEncryption(BankService service)
+    {
+        if (service.IsUnencrypted)
+        {
+            throw Conflict("unencrypted", $"nothing was booked: this would begin real books. {NeedsHttps}");
+        }
+    }
 
     /// <summary>Gives the bank an order that the ledger allows. Call it only from <see cref="RunAsync"/>.</summary>
     /// <returns>False if the bank was idle. It then gives its clients time to reconnect.</returns>

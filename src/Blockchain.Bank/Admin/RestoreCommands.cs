@@ -7,16 +7,19 @@ namespace Blockchain.Bank.Admin;
 /// </summary>
 internal static class RestoreCommands
 {
+    public const string OpenEveryDevice =
+        "Ask the members to open their account on every device that they use, and to leave it open.";
+
     private const string Yes = "--yes";
 
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
         new("release",
             [
-                new("[NAME]", "The account's name or number; all awaited clients if omitted."),
+                new("[NAME]", "An account's name or number. Without one, the whole wait ends."),
                 new(Yes, "Do not ask for confirmation."),
             ],
-            "bob", "Stops waiting for one client's blocks, or for all. Can cause a fork.",
+            "bob", "Lets a restored bank serve, or stops waiting for one client's blocks. Can cause a fork.",
             static line => Parse(line) is var (name, yes) ? Release(name, yes, line.Console) : null)
         {
             Effect = AdminEffect.SeveralSteps,
@@ -34,6 +37,9 @@ internal static class RestoreCommands
         },
     ];
 
+    public static string Describe(RestoreDto restore) =>
+        $"from a backup or a copy of {restore.BackupTime ?? "an unknown date"}";
+
     private static (string? Subject, bool Yes)? Parse(AdminLine line)
     {
         string[] rest = [.. line.Words.Where(word => !word.Equals(Yes, StringComparison.OrdinalIgnoreCase))];
@@ -42,21 +48,54 @@ internal static class RestoreCommands
 
     private static AdminAction Release(string? name, bool yes, AdminConsole console) => async (bank, cancel) =>
     {
-        string who = name is null ? "an absent client" : Core.Protocol.Wording.Plain(name);
-        await console.Notices.WriteLineAsync(
-            $"warning: this can cause a fork. If {who} holds entries that the bank lacks, they are lost, and that "
-                + "client's return stops the bank until you run 'resolve'.");
-        if (!yes && console.CanAsk && !await console.ConfirmAsync("Stop waiting?"))
+        BankStatusDto status = await bank.GetStatusAsync(cancel);
+        bool opens = name is null && status.Restore is not null;
+        foreach (string line in opens ? Review(status) : [WarnOfFork(name is null ? "an absent client" : name)])
+        {
+            await console.Notices.WriteLineAsync(line);
+        }
+
+        if (!yes && console.CanAsk && !await console.ConfirmAsync(opens ? "Let the bank serve?" : "Stop waiting?"))
         {
             throw new CliException(ExitCode.Failed, "nothing was released.");
         }
 
         ReleaseDto result = await console.Attempt.SendAsync(
             () => name is null ? bank.ReleaseAsync(cancel) : bank.ReleaseAccountAsync(name, cancel));
-        return new(result, result.Skipped.Length > 0
-            ? $"no longer waiting for {string.Join(", ", result.Skipped)}; transfers that only they hold will be lost"
-            : $"the bank is not waiting for {name ?? "any account"}");
+        string?[] lines =
+        [
+            result.Skipped.Length > 0
+                ? $"no longer waiting for {string.Join(", ", result.Skipped)}; transfers that only their stopped "
+                    + "clients hold will be lost"
+                : opens ? null : $"the bank is not waiting for {name ?? "any account"}",
+            opens ? "the bank is released"
+                : status.Restore is null ? null : "the bank serves only after 'release' without a name",
+        ];
+        return new(result, [.. lines.OfType<string>()]);
     };
+
+    private static IEnumerable<string> Review(BankStatusDto status)
+    {
+        string[] absent = [.. status.Awaited.Union(status.MissingFrom ?? [])];
+        return
+        [
+            $"restored   {Describe(status.Restore!)}",
+            "suspended  " + List(
+                status.Accounts.Where(each => each.Suspended).Select(each => each.Name)
+                    .Concat(status.SuspendedUnknown ?? [])),
+            $"admission  {(status.AdmissionOpen ? "open" : "closed")}",
+            $"awaited    {List(absent)}",
+            "Later settings are lost. First repeat any 'suspend' and 'admission closed', and suspend the accounts that",
+            "you have closed since.",
+            WarnOfFork(absent is [] ? "a member's other device" : "an awaited member or another device"),
+        ];
+
+        static string List(IEnumerable<string> names) => string.Join(", ", names.DefaultIfEmpty("none"));
+    }
+
+    private static string WarnOfFork(string who) =>
+        $"warning: this can cause a fork. If {Core.Protocol.Wording.Plain(who)} holds entries that the bank lacks, "
+            + "they are lost, and that client's return stops the bank until you run 'resolve'.";
 
     private static AdminAction Resolve(string? id, bool yes, AdminConsole console) => async (bank, cancel) =>
     {

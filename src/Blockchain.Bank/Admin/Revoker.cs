@@ -16,9 +16,9 @@ internal sealed class Revoker(BankService service, KeyPair keys, Invitation gene
 
     public async Task<RevocationDto> RevokeAsync(string name, CancellationToken cancel)
     {
-        bool usesTls = (await personal.AddressAsync(cancel)).Scheme == Uri.UriSchemeHttps;
+        bool isPrivate = service.KeepsRealBooks || (await personal.AddressAsync(cancel)).Scheme == Uri.UriSchemeHttps;
         string[] warnings =
-            usesTls ? [] : ["this bank runs without TLS, so every user of its machine can still read the ledger."];
+            isPrivate ? [] : ["this bank runs without TLS, so every user of its machine can still read the ledger."];
         string? invitation = general.Fingerprint();
         RevocationDto result = await service.ChangeAsync(Revoke, cancel);
         try

@@ -21,6 +21,9 @@ public sealed class PostgresStandby(
     private const int LongestPatience = 5;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
+    private const string HasAsyncReplicas =
+        "SELECT count(*) > 0 AND current_setting('synchronous_standby_names') = '' FROM pg_stat_replication";
+
     // Wrong data, names and rights, which stay wrong until a person mends them.
     private static readonly string[] Lasting = ["22", "23", "28", "3D", "42"];
     private string _told = string.Empty;
@@ -29,6 +32,9 @@ public sealed class PostgresStandby(
     /// <summary>Whether the ledger lacks blocks or settings that this bank has seen. It then takes the ledger at
     /// once, before a bank without them can write, and its caller must let the last holder's lease expire.</summary>
     internal Func<bool> IsRolledBack { get; init; } = static () => false;
+
+    /// <summary>Whether to refuse to stand by for another bank if a promoted replica could lack commits.</summary>
+    internal bool RequiresSynchronousReplicas { get; set; }
 
     /// <summary>Waits, and takes the ledger; makes one where there is none.</summary>
     /// <param name="isBackup">Whether the ledger was restored from a backup (rule 14).</param>
@@ -104,6 +110,7 @@ public sealed class PostgresStandby(
             {
                 row = next;
                 still.Restart();
+                CheckReplicas(ledger);
                 Tell($"stands by: the bank at {row.Holder} is active");
             }
         }
@@ -113,6 +120,18 @@ public sealed class PostgresStandby(
         Row Read() => ledger.Query(
             $"SELECT epoch, beat, holder FROM {address.QuotedSchema}.writer",
             static row => new Row(row.GetInt64(0), row.IsDBNull(1) ? null : row.GetInt64(1), row.GetString(2)))[0];
+    }
+
+    private void CheckReplicas(PostgresLedger ledger)
+    {
+        if (RequiresSynchronousReplicas && ledger.Query(HasAsyncReplicas, static row => row.GetBoolean(0))[0])
+        {
+            throw new StoreFaultException(
+                $"{address} does not wait for its replicas, so a failover could lose settled transfers. Set "
+                    + "synchronous_standby_names, or accept that loss with --allow-async-replicas.");
+        }
+
+        RequiresSynchronousReplicas = false;
     }
 
     /// <returns>Null when another bank was faster, or the holder is back.</returns>
@@ -167,7 +186,7 @@ public sealed class PostgresStandby(
             $"""
             SET client_min_messages = warning;
             {ReplicatedCommit.Pin};
-            SELECT count(*) > 0 AND current_setting('synchronous_standby_names') = '' FROM pg_stat_replication
+            {HasAsyncReplicas}
             """,
             writer);
         using NpgsqlDataReader answers = command.ExecuteReader();

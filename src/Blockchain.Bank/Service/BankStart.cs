@@ -33,6 +33,9 @@ public sealed record BankStart
     /// <summary>Whether <see cref="Deposit"/> was named for this start.</summary>
     internal bool IsDepositChosen { get; init; }
 
+    /// <summary>Whether browsers on other machines are served over plain HTTP.</summary>
+    internal bool IsUnencrypted { get; init; }
+
     internal AccountHistory History { get; init; } = new();
 
     /// <summary>Replays a store and says what the bank starts from.</summary>

@@ -18,7 +18,9 @@ internal sealed record StoredPolicy(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? RevokedInvitations = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] StoredEvidence? Evidence = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PolicyChange?[]? Changes = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool DepositChosen = false)
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool DepositChosen = false,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RestoreHold? Hold = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Retired = false)
 {
     private const int Format = 1;
 
@@ -51,6 +53,8 @@ internal sealed record StoredPolicy(
                 Format4Accounts = stored.Format4Accounts ?? [],
                 Revoked = stored.Revoked ?? [],
                 RevokedInvitations = stored.RevokedInvitations ?? [],
+                Hold = stored.Hold,
+                IsRetired = stored.Retired,
             };
         try
         {
@@ -78,7 +82,7 @@ internal sealed record StoredPolicy(
             policy.Revoked.Count > 0 ? [.. policy.Revoked] : null,
             policy.RevokedInvitations.Count > 0 ? [.. policy.RevokedInvitations] : null, StoredEvidence.Of(policy),
             ordered.IsOrdered ? [.. ordered.Changes] : null,
-            policy.IsDepositChosen && policy.Deposit == BankPolicy.Default.Deposit);
+            policy.IsDepositChosen && policy.Deposit == BankPolicy.Default.Deposit, policy.Hold, policy.IsRetired);
         int version = stored is { Revoked: null, RevokedInvitations: null, Evidence: null } ? Format : ExtendedFormat;
         return JsonSerializer.Serialize(stored with { Version = version }, StoreJson.Default.StoredPolicy);
     }

@@ -23,8 +23,9 @@ internal sealed class BankHealth(BankService service, ILedgerStore store, TlsPol
             BankStates.Alarm => BankPrompt.Remedy,
             BankStates.Starting => "Ask again in a moment.",
 
-            // With TLS this route is open to unauthenticated callers, who must not learn members' names.
-            _ when holders.Length > 0 && !tls.IsRequired => BankStatus.DescribeMissing(holders),
+            // This route is open to unauthenticated callers, who must not learn the names in private books.
+            _ when holders.Length > 0 && !tls.IsRequired && !service.KeepsRealBooks =>
+                BankStatus.DescribeMissing(holders),
             _ => "'blockchain admin status' shows whom it is waiting for.",
         };
         int standbys = reason is null ? await store.InTurnAsync(() => ValueTask.FromResult(store.Standbys), cancel) : 0;

@@ -61,13 +61,13 @@ internal static class MembershipEndpoints
         JoinResult? result;
         try
         {
-            // Whoever reaches a bank without TLS is on its machine, and needs no invitation.
+            // Whoever reaches a bank without TLS is on its machine, and needs no invitation for play money.
+            bool needsInvitation = context.UsesTls() || service.KeepsRealBooks;
             result = service.Knows(request.PublicKey)
                 ? await service.JoinAsync(request, both.Token)
                 : await unknown.JoinAsync(
                     request with { Endpoint = OwnAddress(request.Endpoint, caller) },
-                    isInvited: !context.UsesTls() || invitation.Admits(PartyGuard.RightOf(context)), caller,
-                    both.Token);
+                    isInvited: !needsInvitation || invitation.Admits(PartyGuard.RightOf(context)), caller, both.Token);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {

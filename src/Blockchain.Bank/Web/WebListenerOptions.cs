@@ -28,6 +28,11 @@ internal sealed record WebListenerOptions(string Listen)
     /// </summary>
     public bool IsLecture { get; init; }
 
+    /// <summary>Whether browsers on other machines reach the listener or the site over plain HTTP.</summary>
+    public bool IsUnencrypted => Origin is { Scheme: "http", IsLoopback: false }
+        || Url is { Scheme: "http", IsLoopback: false }
+        || (Url is not { Scheme: "https" } && !IPAddress.IsLoopback(WebListening.Parse(Listen).Address));
+
     public IEnumerable<string> Faults(bool allowRemote) =>
         new[] { WebListening.FaultOf(Listen, allowRemote), BrowserFiles.FaultOf(Files) }.OfType<string>();
 }

@@ -33,7 +33,9 @@ public static class KnownBanks
     {
         if (address.Scheme != Uri.UriSchemeHttps)
         {
-            return new ReadAccess(address);
+            return address is { IsLoopback: true, Fragment: "" }
+                ? await ChooseAsync(address, LocalAccess(address, folders), cancellation)
+                : new ReadAccess(address);
         }
 
         Uri bank = Complete(address, folders);
@@ -66,15 +68,24 @@ public static class KnownBanks
         ? Directory.GetDirectories(folders.Clients).Order(StringComparer.Ordinal)
         : [];
 
-    private static async Task<ReadAccess> FindBankAccessAsync(
-        Uri bank, DataFolders folders, CancellationToken cancellation)
+    private static Task<ReadAccess> FindBankAccessAsync(
+        Uri bank, DataFolders folders, CancellationToken cancellation) => ChooseAsync(
+        bank,
+        In(folders).Where(known => Pin.Of(known.Bank) == Pin.Of(bank)).Select(known => new ReadAccess(
+            new UriBuilder(bank) { Fragment = known.Bank.Fragment }.Uri, KeyOf(known.Client))),
+        cancellation);
+
+    // Without TLS, nothing says who listens there. It gets no invitation, only proofs that expire.
+    private static IEnumerable<ReadAccess> LocalAccess(Uri address, DataFolders folders) =>
+        Clients(folders).Select(client => Path.Combine(client, BackupContents.ClientKey))
+            .Append(new LedgerFolder(folders.Bank).Key)
+            .Select(ReadKey).OfType<KeyPair>().Select(key => new ReadAccess(address, key));
+
+    private static async Task<ReadAccess> ChooseAsync(
+        Uri bank, IEnumerable<ReadAccess> known, CancellationToken cancellation)
     {
         // The address as given comes first, and is all that a folder without this bank can offer.
-        IEnumerable<ReadAccess> candidates = In(folders).Where(known => Pin.Of(known.Bank) == Pin.Of(bank))
-            .Select(known => new ReadAccess(
-                new UriBuilder(bank) { Fragment = known.Bank.Fragment }.Uri, KeyOf(known.Client)))
-            .Prepend(new ReadAccess(bank));
-        foreach (ReadAccess candidate in candidates)
+        foreach (ReadAccess candidate in known.Prepend(new ReadAccess(bank)))
         {
             KeyPair? unused = candidate.Key;
             try
@@ -146,13 +157,14 @@ public static class KnownBanks
     }
 
     /// <summary>The key in a client's folder; null if it cannot be read.</summary>
-    internal static KeyPair? KeyOf(string? client)
+    internal static KeyPair? KeyOf(string? client) =>
+        client is null ? null : ReadKey(Path.Combine(client, BackupContents.ClientKey));
+
+    private static KeyPair? ReadKey(string path)
     {
         try
         {
-            return client is null
-                ? null
-                : KeyPair.Load(File.ReadAllText(Path.Combine(client, BackupContents.ClientKey)));
+            return KeyPair.Load(File.ReadAllText(path));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or FormatFaultException)
         {

@@ -60,7 +60,7 @@ internal sealed class AutomaticBackup(BankHost host, BankOptions options, TimePr
             }
 
             DateTimeOffset now = time.GetUtcNow();
-            string settings = BackupEntry.SettingsOf(ledger.Policy, _bank.Invitation, BankBackup.PayersOf(_bank));
+            string settings = BackupEntry.SettingsOf(ledger.Policy, BankBackup.PayersOf(_bank));
             TimeSpan pause = CheckInterval;
             if (_last is null || !_last.IsCurrent(ledger.End.Hash, settings, now))
             {

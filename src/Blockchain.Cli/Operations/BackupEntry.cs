@@ -30,12 +30,9 @@ internal sealed partial record BackupEntry(string Path, long Number, string Day,
 
     /// <summary>A fingerprint of what a backup holds besides blocks. It leaves out the versions of clients, which the
     /// bank learns again when they connect.</summary>
-    public static string SettingsOf(BankPolicy policy, params string[] files) => string.Join(
-        ' ',
-        [
-            StoredPolicy.Serialize(policy with { UpgradedAccounts = [], Format4Accounts = [] }),
-            .. files.Select(file => File.Exists(file) ? BackupManifest.Digest(file) : "-"),
-        ]);
+    public static string SettingsOf(BankPolicy policy, string payers) =>
+        StoredPolicy.Serialize(policy with { UpgradedAccounts = [], Format4Accounts = [] })
+            + (File.Exists(payers) ? BackupManifest.Digest(payers) : null);
 
     private static BackupEntry Read(BackupEntry entry)
     {
@@ -47,7 +44,7 @@ internal sealed partial record BackupEntry(string Path, long Number, string Day,
             return entry with
             {
                 End = ledger.ReadCheckpoint(),
-                Settings = SettingsOf(policy, backup.Invitation, BankBackup.PayersIn(backup)),
+                Settings = SettingsOf(policy, BankBackup.PayersIn(backup)),
             };
         }
         catch (Exception fault) when (fault is IntegrityException or StoreFaultException or IOException

@@ -38,7 +38,7 @@ internal static class BankBackup
     public static string PayersIn(LedgerFolder backup) => Path.Combine(backup.Path, DataFolders.Downloads);
 
     /// <summary>Restores a backup to a place that has no ledger, or continues an interrupted restore. The bank will
-    /// wait for every account.</summary>
+    /// wait for the operator, and make a new invitation.</summary>
     /// <param name="store">PostgreSQL for the ledger; null for the folder.</param>
     /// <param name="suspend">Names to suspend, besides those that the backup has suspended.</param>
     public static async Task<BackupResult> RestoreAsync(
@@ -53,7 +53,7 @@ internal static class BankBackup
         using ILedgerStore target = await RestoreTarget.OpenAsync(bank, store, source, cancel);
 
         // The wait is stored before the blocks and the key after them, so an interrupted restore cannot fork.
-        BankPolicy policy = StoredPolicy.Parse(source.ReadPolicy()).WithRestore(isAwaiting: true);
+        BankPolicy policy = HeldPolicy(source, path);
         policy = policy with
         {
             Suspended = [.. policy.Suspended.Union(suspend ?? [], StringComparer.OrdinalIgnoreCase)],
@@ -62,7 +62,7 @@ internal static class BankBackup
         LedgerState ledger = Copy(source, target, policy, cancel);
         target.Close();
         RestorePayers(backup, bank);
-        CopySecrets(backup, bank);
+        BackupFolder.CopySecret(backup.Key, bank.Key);
         RestoreTarget.Finish(bank);
         string[] unclaimed =
             [.. ledger.Accounts.Where(each => each.IsManaged && !each.IsClosed).Select(each => each.Name)];
@@ -83,7 +83,7 @@ internal static class BankBackup
         using ILedgerReader source = SqliteLedger.OpenStopped(new LedgerFolder(path));
         using ILedgerStore target = await openTarget();
         LedgerCopy.ThrowIfUsed(target);
-        Copy(source, target, StoredPolicy.Parse(source.ReadPolicy()), cancel);
+        Copy(source, target, HeldPolicy(source, path), cancel);
         LedgerCopy.ReadBack(target, report.Count, report.Head);
         target.Close();
         return report;
@@ -107,13 +107,16 @@ internal static class BankBackup
             }
 
             Array.ForEach(Directory.GetFiles(path, "lock*"), FolderOwner.Delete);
-            CopySecrets(bank, backup);
+            BackupFolder.CopySecret(bank.Key, backup.Key);
             BackupFolder.CopySecret(PayersOf(bank), PayersIn(backup));
             AuditReport report = await BackupSource.AuditBankAsync(backup, audit, cancel);
             return report.Fault is { } fault
                 ? throw new IntegrityException(fault.Index, fault.Explanation)
                 : ResultOf(path, report);
         });
+
+    private static BankPolicy HeldPolicy(ILedgerReader backup, string path) =>
+        StoredPolicy.Parse(backup.ReadPolicy()).WithHold(BackupManifest.Read(path).Created.ToUnixTimeMilliseconds());
 
     private static BackupResult ResultOf(string path, AuditReport report) =>
         new(path, null, report.Count, report.Head.ToString());
@@ -220,11 +223,5 @@ internal static class BankBackup
             FolderOwner.CreateFolder(Path.GetDirectoryName(PayersOf(bank))!);
             BackupFolder.CopySecret(PayersIn(backup), PayersOf(bank));
         }
-    }
-
-    private static void CopySecrets(LedgerFolder from, LedgerFolder to)
-    {
-        BackupFolder.CopySecret(from.Invitation, to.Invitation);
-        BackupFolder.CopySecret(from.Key, to.Key);
     }
 }

@@ -8,7 +8,8 @@ using Microsoft.AspNetCore.Http;
 namespace Blockchain.Cli.Treasurer;
 
 /// <param name="Stopping">Only stopping the server cancels a call, so a closed tab leaves no work in doubt.</param>
-internal sealed record BankCall(IBankCommands Admin, ITreasurerApi Page, CancellationToken Stopping);
+/// <param name="Address">With the admin token.</param>
+internal sealed record BankCall(IBankCommands Admin, ITreasurerApi Page, CancellationToken Stopping, Uri Address);
 
 /// <summary>Calls the bank for the treasurer's page, with the credential that it has now, and puts its errors into
 /// words that need no terminal.</summary>
@@ -78,6 +79,7 @@ internal sealed class AdminLink(
         "refused" => refusal,
         "bad-request" or "not-ended" or "not-ready" => null,
         "confirmation-required" => PageFindings.LocksOut,
+        "unencrypted" => "the members' page is not encrypted, so the bank books no real money. Ask your operator.",
         "clock-in-doubt" => "the bank's clock may be wrong, so it books nothing. Ask your operator to check it.",
         "total-differs" => "the balances have changed since your review. Nothing was deposited. Check the file again.",
         "not-found" => "the bank does not know this account or request. Reload the page. If that does not help, ask "
@@ -90,7 +92,7 @@ internal sealed class AdminLink(
         async (admin, address) =>
         {
             using ITreasurerApi page = Rest.ConnectWithTimeout<ITreasurerApi>(address, TreasurerJson.Default, timeout);
-            return await work(new BankCall(admin, page, stopping));
+            return await work(new BankCall(admin, page, stopping, address));
         },
         "It may be stopped, or be a standby.", timeout);
 

@@ -1,9 +1,12 @@
 using System.Security.Cryptography;
 using System.Text;
 using Blockchain.Bank.Admin;
+using Blockchain.Cli.Ledgers;
 using Blockchain.Client.AccountPage;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
+using Blockchain.Host.Statements;
+using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Cli.Treasurer;
 
@@ -84,9 +87,9 @@ internal sealed class MemberRoutes(AdminLink link, TreasurerLog log)
             CloseBody body = new(request.Account) { Strict = false };
             BookingDto plan = await bank.Admin.CloseAsync(body with { DryRun = true }, bank.Stopping);
             string[] doubts = CloseCommand.ConsequencesOf(plan);
-            if (plan.Closed || request.Reviewed is null || doubts.Except(request.Reviewed).Any())
+            if (!plan.Closed && (request.Reviewed is null || doubts.Except(request.Reviewed).Any()))
             {
-                return new OrderAnswer(plan, doubts, IsDone: plan.Closed);
+                return new OrderAnswer(plan, doubts, IsDone: false);
             }
 
             log.Did($"is closing the account of {plan.Name}");
@@ -94,7 +97,7 @@ internal sealed class MemberRoutes(AdminLink link, TreasurerLog log)
         },
         cancellationToken);
 
-    public Task<RevocationDto> RevokeAsync(RevokeRequest request, CancellationToken cancellationToken) => link.RunAsync(
+    public Task<RevocationDto> RevokeAsync(LeaverRequest request, CancellationToken cancellationToken) => link.RunAsync(
         async bank =>
         {
             RevocationDto result = await bank.Admin.RevokeAsync(request.Account, bank.Stopping);
@@ -102,6 +105,28 @@ internal sealed class MemberRoutes(AdminLink link, TreasurerLog log)
             return result;
         },
         cancellationToken, "close the account first.");
+
+    /// <summary>The whole statement of a member who has left, and can no longer fetch it.</summary>
+    public Task<IResult> ReadStatementAsync(LeaverRequest request, CancellationToken cancellationToken) =>
+        link.RunAsync<IResult>(
+            async bank =>
+            {
+                using UrlSource source = new("the bank", new ReadAccess(bank.Address));
+                VerifiedLedger ledger = await VerifiedLedger.AuditAsync(source, bankKey: null, bank.Stopping);
+                if (ledger.State.FindNamed(request.Account) is not { IsClosed: true } account)
+                {
+                    throw AdminLink.Refuse("this account is not closed. Its member downloads its statement.");
+                }
+
+                StatementBuilder statement = new(ledger.State, ledger.Count, account.Id, default);
+                await ledger.ReadAsync([statement], bank.Stopping);
+                log.Did($"read the statement of {account.Name}");
+                StatementFormat csv = StatementFormat.Parse("csv");
+
+                // The byte order mark tells a spreadsheet the encoding.
+                return TypedResults.Text('\ufeff' + csv.Render(statement.Build()), csv.ContentType);
+            },
+            cancellationToken);
 
     private static (int, string) TermsOf(ImportRowDto row) =>
         (row.Line, $"{row with { Id = 0 }} {string.Join(' ', row.Guardians)}");

@@ -76,7 +76,7 @@ internal sealed record LinkAnswer(string Link, bool IsForBrowser, string Qr, str
 /// <param name="Shown">The limit that is to be replaced.</param>
 internal sealed record LimitRequest(string Account, string Amount, string Shown);
 
-internal sealed record RevokeRequest(string Account);
+internal sealed record LeaverRequest(string Account);
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
@@ -98,7 +98,7 @@ internal sealed record RevokeRequest(string Account);
 [JsonSerializable(typeof(ReinviteRequest))]
 [JsonSerializable(typeof(LinkAnswer))]
 [JsonSerializable(typeof(LimitRequest))]
-[JsonSerializable(typeof(RevokeRequest))]
+[JsonSerializable(typeof(LeaverRequest))]
 [JsonSerializable(typeof(RevocationDto))]
 [JsonSerializable(typeof(StoredInvitation))]
 [JsonSerializable(typeof(StoredKey))]

@@ -98,6 +98,7 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
         app.MapPost("/page/limit", members.SetLimitAsync);
         app.MapPost("/page/close", members.CloseAsync);
         app.MapPost("/page/revoke", members.RevokeAsync);
+        app.MapPost("/page/statement", members.ReadStatementAsync);
     }
 
     /// <param name="runKey">Null behind a proxy.</param>

@@ -72,10 +72,10 @@ internal static class BackupVerbs
         Environment.NewLine,
         [
             string.Empty,
-            "The backup lacks later suspensions, revocations and closed admission. Repeat them first: a suspended",
-            "key can pay as soon as the bank serves. --suspend and --close-admission apply them before it starts,",
-            "and 'admin suspend' works while it waits. See docs/restore.md.",
-            "Start the bank and every client. 'blockchain admin status' shows whom the bank is waiting for.",
+            "1. Start the bank. It serves nobody yet, and recovers newer entries from the members' copies.",
+            $"2. {RestoreCommands.OpenEveryDevice}",
+            "3. Run 'blockchain admin release'. It shows whom the bank still awaits, and asks before it serves.",
+            "The general invitation has changed. See docs/restore.md for what else to repeat.",
             .. (result.SuspendedUnknown ?? []).Select(name => $"warning: {BankAdmin.DescribeUnknown(name)}"),
         ]));
 

@@ -31,7 +31,7 @@ public static class CopyVerb
         };
         return Verb.Create(
             "copy",
-            "Copies the ledger of a stopped bank into another store, and checks it block by block.",
+            "Copies the ledger of a stopped bank into another store, checks it block by block, and retires the source.",
             "blockchain copy ~/.local/share/blockchain/bank \"Host=db1;Database=ledger;Username=bank\"",
             [source, target],
             context => RunAsync(
@@ -51,6 +51,7 @@ public static class CopyVerb
         LedgerCopy.ThrowIfEmpty(source);
         using ILedgerStore target = await OpenAsync(to, isTarget: true, cancel);
         LedgerState copy = await Task.Run(() => LedgerCopy.Run(source, target, cancel), cancel);
+        StoredPolicy.Save(source, StoredPolicy.Parse(source.ReadPolicy()) with { IsRetired = true });
         source.Close();
         target.Close();
         return Report(copy.Count, copy.Head);

@@ -75,24 +75,15 @@ public static class InviteVerb
                 ExitCode.Failed, $"no bank in {folder.Path} serves browsers. Start it with --web ADDRESS.{kept}");
         }
 
-        // A restored folder has no link until the bank has run, but its invitation must be replaceable before that.
-        Uri? line = invitation.Find();
-        bool isReachable = line?.Scheme == Uri.UriSchemeHttps || hasLink;
-        if (line is null || !(isReachable || replace))
+        if (invitation.Find() is not { } line)
         {
             throw new CliException(
                 ExitCode.Failed,
-                $"no bank in {folder.Path} can be reached from other machines. Start it with --listen "
-                    + "0.0.0.0:8000 --allow-remote, or with --web ADDRESS for browsers.");
+                $"there is no invitation in {folder.Path}. A restored bank makes a new one when it starts. For other "
+                    + "machines, start the bank with --listen 0.0.0.0:8000 --allow-remote, or with --web ADDRESS.");
         }
 
         line = replace ? invitation.Replace(line) : line;
-        if (!isReachable)
-        {
-            Console.Error.WriteLine(
-                "The invitation is replaced. Before you pass it on, start the bank and run 'invite' again.");
-        }
-
         Uri? link = invitation.FindWebLink();
         if (Console.IsOutputRedirected)
         {
@@ -111,6 +102,11 @@ public static class InviteVerb
         if (link is not null)
         {
             ShowLink(link);
+        }
+        else if (line.Scheme != Uri.UriSchemeHttps)
+        {
+            Console.Out.WriteLine(Explain(line));
+            Console.Error.WriteLine("This works only on this machine. See --listen and --web in 'bank --help'.");
         }
     }
 }

@@ -35,8 +35,8 @@ internal static class TokenVerb
                 Console.Out.WriteLine(choice switch
                 {
                     (null, null, false) => TokenIn(new Invitation(bank).Find()) ?? throw Missing(
-                        $"there is no invitation in {bank.Path}. A bank without TLS needs no token for reading; for "
-                            + "a remote bank, use --invitation FILE."),
+                        $"there is no invitation in {bank.Path}. Play money without TLS needs no token for reading; "
+                            + "for a remote bank, use --invitation FILE."),
                     ({ } address, null, false) => TokenIn(address) ?? throw Missing(
                         "the address in the file has no token. Save the output of 'blockchain invite' in it."),
                     (null, { } client, false) => ClientToken(folders.Root, client) ?? throw Missing(

@@ -95,7 +95,7 @@ internal static class TreasurerVerb
             throw new CliException(
                 ExitCode.Usage,
                 "--web-url is the address of the members' page, whose scripts could then read the treasurer's key. "
-                    + "Give the treasurer's page a host name of its own.");
+                    + "Give the treasurer's page a port or a host name of its own.");
         }
 
         if (!File.Exists(AdminCredential.PathIn(bank)))

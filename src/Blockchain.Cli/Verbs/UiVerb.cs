@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Net;
 using Blockchain.Bank.Web;
 using Blockchain.Cli.Demo;
+using Blockchain.Cli.Ledgers;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
@@ -138,8 +139,13 @@ public static class UiVerb
     private static UiOptions WithOwn(UiOptions options, DemoNetwork network, DataFolders data, WebListenerOptions? web)
     {
         DemoControl control = new(network);
-        options = options with { Bank = network.Bank, Own = control };
         DataFolders folders = new(data.Picture);
+        options = options with
+        {
+            Bank = network.Bank,
+            Own = control,
+            RenewAccess = stop => KnownBanks.FindAccessAsync(network.Bank, folders, stop),
+        };
         LectureProcesses own = new(
             network, control, Names, () => FreshVerb.PutPictureAside(data),
             () => Console.Out.WriteLine($"New class. Link to join: {JoinCodes.FindLink(folders)?.AbsoluteUri}"));

@@ -56,7 +56,7 @@ internal static class WatchedBank
             await api.GetMembersAsync(cancel);
             return true;
         }
-        catch (ApiException refusal) when (ReadAccess.IsRefusal(refusal) && bank.Address.Scheme == Uri.UriSchemeHttps)
+        catch (ApiException refusal) when (ReadAccess.IsRefusal(refusal))
         {
             throw new CliException(ExitCode.Failed, refusal.Message, refusal);
         }

@@ -70,13 +70,17 @@ internal sealed class ReaderCheck(ClientFolder folder, BankAddresses banks, Time
     private async Task<bool?> IsValidAtBankAsync(string right)
     {
         Uri address = banks.Current;
-        // A bank without TLS answers everyone. Its address has a pin if the account came from a browser.
-        if (address.Scheme != Uri.UriSchemeHttps || Pin.Of(address) is not Hash pin)
+
+        // Without TLS, a bank with play money answers everyone.
+        Hash? known = address.Scheme == Uri.UriSchemeHttps ? Pin.Of(address)
+            : folder.Ledger.KeepsRealBooks ? Pin.Of(folder.Ledger.BankKey)
+            : null;
+        if (known is not { } pin)
         {
             return null;
         }
 
-        using IBankApi bank = Rest.Bank(address.To(pin, Base64Url.DecodeFromChars(right)));
+        using IBankApi bank = Rest.Bank(Pin.Attach(address, pin, Base64Url.DecodeFromChars(right)));
         using CancellationTokenSource timeout = new(Patience, time);
         try
         {

@@ -40,6 +40,12 @@ public sealed record BankPolicy(Money Deposit)
     /// <summary>The accounts that the operator has stopped waiting for in the current restore.</summary>
     public IReadOnlyList<int> ReleasedAccounts { get; init; } = [];
 
+    /// <summary>Set from a restore until the operator releases the bank, which writes nothing meanwhile.</summary>
+    public RestoreHold? Hold { get; init; }
+
+    /// <summary>Whether the ledger was copied to another store, where it continues.</summary>
+    public bool IsRetired { get; init; }
+
     /// <summary>Proof that the ledger lacks blocks, at most one per holder. The bank appends nothing of its own until
     /// it has recovered them or the operator gives them up.</summary>
     internal IReadOnlyList<HeldCheckpoint> Missing { get; init; } = [];
@@ -70,7 +76,12 @@ public sealed record BankPolicy(Money Deposit)
 
     /// <summary>This policy at the start or the end of a restore.</summary>
     public BankPolicy WithRestore(bool isAwaiting) =>
-        this with { AwaitsAllAccounts = isAwaiting, ReleasedAccounts = [] };
+        this with { AwaitsAllAccounts = isAwaiting, ReleasedAccounts = [], Hold = null };
+
+    /// <summary>This policy at the start of a restore that only the operator can end.</summary>
+    /// <param name="backupMs">See <see cref="RestoreHold.BackupMs"/>.</param>
+    public BankPolicy WithHold(long backupMs) =>
+        WithRestore(isAwaiting: true) with { Hold = new RestoreHold(backupMs, []), IsRetired = false };
 
     /// <summary>The operator stops waiting for everyone.</summary>
     internal BankPolicy WithAllReleased() => WithRestore(isAwaiting: false) with { Missing = [] };

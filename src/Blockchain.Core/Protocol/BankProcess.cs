@@ -217,6 +217,8 @@ public sealed class BankProcess
         }
 
         _membership.ChangeViewIfDue();
+        _gate.RememberReports();
+        Invariant.Holds(!_gate.MayWrite || Policy.Hold is null, "a restored bank serves only once it is released");
         Invariant.Holds(
             _gate.MayWrite || Ledger.Count == Math.Max(count, _reconciliation.RecoveredCount),
             "the bank appends its own blocks only while serving");

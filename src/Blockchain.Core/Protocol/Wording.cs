@@ -135,8 +135,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         BankEvent.BlocksRefused refused =>
             $"refused block {refused.Index} from {Giver(refused.Client)}: {refused.Reason}",
         BankEvent.Awaiting awaiting =>
-            $"restored from a backup or a replica; waiting for {List(awaiting.Accounts)}. 'admin release' continues "
-                + "without them.",
+            $"restored from a backup or a replica; waiting for {List(awaiting.Accounts)}. 'admin release' ends "
+                + "the wait.",
         BankEvent.Unheard unheard =>
             $"continuing without {List(unheard.Accounts)}. If this ledger is an older copy, they may hold transfers "
                 + "that it lacks.",

@@ -145,7 +145,14 @@ public sealed record BankStatusDto(
 
     /// <summary>Why there is no current backup; null if there is one, or if play money needs none.</summary>
     public string? BackupWarning { get; init; }
+
+    /// <summary>Set while a restored bank waits for <c>admin release</c>.</summary>
+    public RestoreDto? Restore { get; init; }
 }
+
+/// <summary>What a bank was restored from.</summary>
+/// <param name="BackupTime">The time of the backup, or of a copied ledger's last entry; null if it is unknown.</param>
+public sealed record RestoreDto(string? BackupTime);
 
 /// <summary>One account in <see cref="BankStatusDto"/>.</summary>
 /// <param name="Version">Its client's release; null if it has not connected since the bank started.</param>

@@ -26,12 +26,6 @@ public interface IBankControl : IBankOperator
     Task<ForkDto> ResolveForkAsync(string fork, CancellationToken cancellationToken);
 }
 
-/// <summary>The result of a revocation.</summary>
-/// <param name="Changed">False if the account's access was already revoked.</param>
-/// <param name="InvitationReplaced">Whether this command replaced the general invitation.</param>
-/// <param name="Warnings">What access remains.</param>
-public sealed record RevocationDto(int Id, string Name, bool Changed, bool InvitationReplaced, string[] Warnings);
-
 /// <summary>The result of a reinvitation.</summary>
 /// <param name="Block">The block that replaces the temporary key.</param>
 /// <param name="Invitation">The file that holds the new invitation, on the bank's machine.</param>

@@ -10,9 +10,9 @@ using PublicKey = Blockchain.Core.Bytes.PublicKey;
 namespace Blockchain.Host.Http;
 
 /// <summary>
-/// Keeps what a process serves to parties where other machines can reach it: to whoever has an account, and shows its
-/// key as a certificate, and to whoever brings the right of an invitation. Monitors need neither, and links, joins and
-/// new keys have proofs of their own; of these, one address gets only so many answers.
+/// Keeps what a process serves to parties, if other machines can reach it or the ledger keeps real books: to whoever
+/// has an account and proves its key, and to whoever brings the right of an invitation. Monitors need neither, and
+/// links, joins and new keys have proofs of their own; of these, one remote address gets only so many answers.
 /// </summary>
 public static class PartyGuard
 {
@@ -25,40 +25,46 @@ public static class PartyGuard
 
     private static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>Checks every request before an endpoint sees it; without TLS none, since it comes from the same
-    /// machine. A response that lasts, such as an event stream, ends when its caller loses access.</summary>
+    /// <summary>Checks every request before an endpoint sees it, except those for play money without TLS, which come
+    /// from the same machine. A response that lasts, such as an event stream, ends when its caller loses access.
+    /// </summary>
+    /// <param name="keepsRealBooks">Whether the ledger does by now.</param>
     /// <param name="admits">Whether a right is good.</param>
     /// <param name="knows">Whether a key is that of an account.</param>
-    public static void UsePartyGuard(
-        this WebApplication app, Func<string?, Task<bool>> admits, Func<PublicKey, Task<bool>> knows) =>
-        app.UsePartyGuard(admits, knows, static _ => null);
-
-    /// <summary>The same, with a specific refusal for some keys.</summary>
     /// <param name="explain">The answer to the holder of a key that has no access; null for the general one.</param>
     public static void UsePartyGuard(
-        this WebApplication app, Func<string?, Task<bool>> admits, Func<PublicKey, Task<bool>> knows,
-        Func<PublicKey, IResult?> explain)
+        this WebApplication app, Func<bool> keepsRealBooks, Func<string?, Task<bool>> admits,
+        Func<PublicKey, Task<bool>> knows, Func<PublicKey, IResult?>? explain = null)
     {
         StrangerLimits strangers = app.Services.GetRequiredService<StrangerLimits>();
         app.Use(async (context, next) =>
         {
-            if (!context.UsesTls())
+            (bool usesTls, bool isOpen) = (context.UsesTls(), IsOpen(context.Request.Path.Value));
+            if (!usesTls && (isOpen || !(keepsRealBooks() || HttpMethods.IsGet(context.Request.Method))))
             {
                 await next(context);
                 return;
             }
 
-            (string? right, PublicKey? key) = (RightOf(context), KeyOf(context));
-            if (!await IsPartyAsync()
-                && FaultOfStranger(context, strangers, key is null ? null : explain(key.Value)) is { } fault)
+            // A stream may begin with play money, and outlast its proof.
+            (string? right, string? proof) = (RightOf(context), context.Request.Headers[KeyProof.Header]);
+            long period = LocalProof.Period;
+            Lazy<PublicKey?> key = usesTls ? new(KeyOf(context)) : new(() => LocalProof.Verify(proof, period));
+            if (!await IsPartyAsync() && FaultOfStranger() is { } fault)
             {
                 await fault.ExecuteAsync(context);
                 return;
             }
 
-            await (IsOpen(context.Request.Path.Value) ? next(context) : ServeAsync(context, next, IsPartyAsync));
+            await (isOpen ? next(context) : ServeAsync(context, next, IsPartyAsync));
 
-            async Task<bool> IsPartyAsync() => (key is { } shown && await knows(shown)) || await admits(right);
+            async Task<bool> IsPartyAsync() =>
+                !(usesTls || keepsRealBooks()) || (key.Value is { } shown && await knows(shown)) || await admits(right);
+
+            IResult? FaultOfStranger() =>
+                usesTls && !strangers.AllowsRequest(context.Connection.RemoteIpAddress) ? TooMany(context)
+                : isOpen ? null
+                : (key.Value is { } shown ? explain?.Invoke(shown) : null) ?? Uninvited();
         });
     }
 
@@ -119,19 +125,9 @@ public static class PartyGuard
         await served;
     }
 
-    private static IResult? FaultOfStranger(HttpContext context, StrangerLimits strangers, IResult? refusal)
-    {
-        if (!strangers.AllowsRequest(context.Connection.RemoteIpAddress))
-        {
-            return TooMany(context);
-        }
-
-        return IsOpen(context.Request.Path.Value)
-            ? null
-            : refusal ?? Problems.Of(
-                StatusCodes.Status403Forbidden, ProblemTypes.Of(Core.Messages.JoinRefusal.Uninvited),
-                "Authentication required",
-                "reading the ledger requires an account or an invitation. Ask the bank's operator for the output of "
-                    + "'blockchain invite'.");
-    }
+    private static IResult Uninvited() => Problems.Of(
+        StatusCodes.Status403Forbidden, ProblemTypes.Of(Core.Messages.JoinRefusal.Uninvited),
+        "Authentication required",
+        "reading the ledger requires an account or an invitation. Ask the bank's operator for the output of "
+            + "'blockchain invite'.");
 }

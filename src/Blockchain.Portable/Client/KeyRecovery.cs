@@ -28,7 +28,7 @@ internal static class KeyRecovery
         string path = ClientFolder.PathOf(dataDirectory, name);
         ClientIdentity? known = ClientFolder.FindIdentity(path);
         ClientIdentity identity = known ?? new ClientIdentity(name, ClientIdentity.UsualBank, 0, null, null);
-        identity = bank is null ? identity : identity.At(bank);
+        identity = identity.At(bank, dataDirectory);
         using KeyPair? own = FindKeys(path, mayBeDamaged: setAside is not null);
         using IBankApi api = Rest.Bank(new BankAddresses(new Uri(identity.Bank)).Current, own);
         AccountDto[] accounts = await api.GetAccountsAsync(cancellation);

@@ -121,7 +121,11 @@ internal sealed class Operator(World world)
 
     private void AttendRestore(BankProcess bank)
     {
-        if (world.Schedule.Now - _progress.SinceMs > StalledMs)
+        if (bank is { Policy.Hold: not null, Gate: GateState.ExplicitRestore } && bank.Awaited.All(bank.IsConnected))
+        {
+            Release(bank, name: null);
+        }
+        else if (world.Schedule.Now - _progress.SinceMs > StalledMs)
         {
             world.Checks.Recovery.OnStalled();
             _progress.SinceMs = world.Schedule.Now;

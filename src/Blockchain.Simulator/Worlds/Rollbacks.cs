@@ -56,7 +56,10 @@ internal sealed class Rollbacks(World world)
         int kept = Random.Pick(Disk.Commits);
         world.Coverage.Count(Happening.Restore);
         Disk.MayBeBackup = true;
-        FallBack(kept, world.Operator.WithOrders(Disk.PolicyAt(kept)).WithRestore(true), "its machine fails");
+
+        // After the promotion of a lagging replica, the bank needs no release.
+        BankPolicy policy = world.Operator.WithOrders(Disk.PolicyAt(kept));
+        FallBack(kept, kept % 2 == 1 ? policy.WithHold(0) : policy.WithRestore(true), "its machine fails");
     }
 
     private void FallBack(int kept, BankPolicy policy, string why)

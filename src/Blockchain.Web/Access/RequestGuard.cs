@@ -7,7 +7,7 @@ namespace Blockchain.Web.Access;
 
 /// <summary>
 /// Decides which requests are served: only those of the own pages (<see cref="OriginGuard"/>), and whoever wants to
-/// change something must have the key of this run.
+/// change something, or to read a private ledger, must have the key of this run.
 /// </summary>
 internal sealed class RequestGuard
 {
@@ -46,5 +46,7 @@ internal sealed class RequestGuard
                 StatusCodes.Status403Forbidden, ProblemTypes.Prefix + "forbidden", "Forbidden",
                 "open the URL that 'blockchain ui' prints, which includes the access key.");
 
-    public bool HasKey(HttpContext context) => PartyGuard.IsSame(context.Request.Headers[Header].ToString(), Key);
+    // An EventSource cannot send a header.
+    public bool HasKey(HttpContext context) => PartyGuard.IsSame(context.Request.Headers[Header].ToString(), Key)
+        || PartyGuard.IsSame(context.Request.Query["key"].ToString(), Key);
 }

@@ -52,6 +52,9 @@ internal sealed class StepCollector(
     /// <summary>The bank, with the credentials in use.</summary>
     public ReadAccess Bank { get; private set; } = bank;
 
+    /// <summary>Whether it has needed credentials, so that what it has read is not for every local user.</summary>
+    public bool IsPrivate { get; private set; } = bank.HasCredentials;
+
     /// <summary>Where the members of the last view and the first followers listen, by number.</summary>
     public IReadOnlyDictionary<int, ReadAccess> Members { get; private set; } = new Dictionary<int, ReadAccess>();
 
@@ -105,7 +108,9 @@ internal sealed class StepCollector(
     {
         if (renew is not null && !cancel.IsCancellationRequested)
         {
-            Bank = await renew(cancel);
+            ReadAccess renewed = await renew(cancel);
+            IsPrivate |= renewed.HasCredentials;
+            Bank = renewed;
             if (Bank.Key is not null)
             {
                 _renewed.Enqueue(Bank);

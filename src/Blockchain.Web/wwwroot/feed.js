@@ -1,4 +1,6 @@
 // A stream of the page's server, which goes on by itself when the server was away.
+import { keyQuery } from "./server.js";
+
 const RETRY_MS = 1000;
 /** The server says every second what time it is. */
 const LONGEST_BEAT_MS = 2000;
@@ -27,7 +29,7 @@ export class Feed {
         if (document.hidden) {
             return;
         }
-        const source = this.#source = new EventSource(`${path}?after=${this.#lastId}`);
+        const source = this.#source = new EventSource(`${path}?after=${this.#lastId}${keyQuery()}`);
         source.onmessage = event => {
             this.#lastId = event.lastEventId || this.#lastId;
             const line = JSON.parse(event.data);

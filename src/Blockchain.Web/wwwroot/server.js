@@ -62,6 +62,9 @@ const reach = (path, options) => fetch(path, options).then(read, () => {
     throw new Error("The server is unreachable.");
 });
 
+/** For an event stream, which can send no header. */
+export const keyQuery = () => sessionStorage.getItem(KEY) ? `&key=${encodeURIComponent(sessionStorage.getItem(KEY))}` : "";
+
 const keyHeader = () => ({ "X-Blockchain-Key": sessionStorage.getItem(KEY) ?? "" });
 
 /** Hides removed students in what comes from the ledger. A lesson's script may contain the same words. */
@@ -75,7 +78,7 @@ export const getFile = async path => (await reach(path, { headers: keyHeader() }
 
 /** Asks for lines of JSON. */
 export async function getLines(path) {
-    const text = await (await reach(path)).text();
+    const text = await (await reach(path, { headers: keyHeader() })).text();
     return text.split("\n").filter(line => line.length > 0).map(line => shown(path, JSON.parse(line)));
 }
 

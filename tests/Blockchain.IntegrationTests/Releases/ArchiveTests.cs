@@ -111,6 +111,18 @@ public sealed class ArchiveTests
         }
     }
 
+    [NativeFact]
+    public void The_archive_has_the_files_that_the_setup_page_installs()
+    {
+        string etc = Path.Combine(Path.GetDirectoryName(TestedProgram.Native)!, "etc");
+
+        Directory.GetFiles(etc, "*", SearchOption.AllDirectories).Select(file => Path.GetRelativePath(etc, file))
+            .Should().BeEquivalentTo(
+                "caddy/Caddyfile", "default/blockchain", "systemd/system/blockchain-bank.service",
+                "systemd/system/blockchain-client@.service", "systemd/system/blockchain-treasurer.service");
+        File.ReadAllText(Path.Combine(etc, "../docs/setup.md")).Should().Contain($"/opt/{ArchiveName()}/etc");
+    }
+
     // The first line is "Blockchain VERSION (PLATFORM): ...".
     private static string ArchiveName() =>
         File.ReadLines(Path.Combine(Path.GetDirectoryName(TestedProgram.Native)!, "README.txt")).First()

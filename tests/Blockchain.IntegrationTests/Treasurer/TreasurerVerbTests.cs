@@ -27,14 +27,10 @@ public sealed class TreasurerVerbTests
     public async Task The_units_command_prints_no_key_and_admits_only_whom_the_operator_invites()
     {
         using TempFolder data = new();
-        string unit = await File.ReadAllTextAsync(Repository.PathOf("scripts/systemd/blockchain-treasurer.service"));
         string address = $"127.0.0.1:{Ports.Free()}", key = new('a', 64);
-        string[] command = Regex.Match(unit, "blockchain (treasurer --web .*) --data").Groups[1].Value
-            .Replace("127.0.0.1:8090", address).Split(' ');
-        Match setting = Regex.Match(unit, @"(?m)^Environment=(BLOCKCHAIN\w+)=(\S+)");
         await using ProcessRunner server = ProcessRunner.Start(
-            data, new Dictionary<string, string> { [setting.Groups[1].Value] = setting.Groups[2].Value }, command);
-        (await server.WaitForOutputAsync("page: ")).Should().EndWith(" https://treasurer.invalid/");
+            data, SystemdUnit.CommandOf("blockchain-treasurer", ("127.0.0.1:8090", address), ("${HOST}", "bank.test")));
+        (await server.WaitForOutputAsync("page: ")).Should().EndWith(" https://bank.test:8443/");
         string link = (await ProcessRunner.RunAsync(data, "treasurer", "invite")).Output.Trim();
 
         (await SendAsync("sign-in", link[^64..])).Should().Be(HttpStatusCode.NoContent);

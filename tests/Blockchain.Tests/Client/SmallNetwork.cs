@@ -45,6 +45,7 @@ internal sealed class SmallNetwork : IAsyncDisposable
         _bank = BankHost.Build(options, time: time, taken: taken);
         await Bank.StartAsync(default);
         _address = Bank.Invitation ?? Bank.Address;
+        WatchfulOperator.Attend(Bank.Service);
     }
 
     public async Task StopBankAsync()

@@ -15,7 +15,6 @@ public sealed class AutomaticBackupTests
     {
         await using BackedUpSite bank = await BackedUpSite.StartAsync();
         Site site = bank.Site;
-        Invitation invitation = new(site.Folder);
         string treasurer = Directory.CreateDirectory(site.PathOf("treasurer")).FullName;
         DownloadMemory page = DownloadMemory.Load(treasurer);
         await bank.OpenAsync("alice");
@@ -24,7 +23,6 @@ public sealed class AutomaticBackupTests
             () => Task.CompletedTask,
             bank.DepositAsync,
             () => site.AdminAsync("suspend", "alice"),
-            () => Task.FromResult(invitation.Replace(invitation.Find()!)),
             () => Task.Run(() => page.Remember(new RowChoices(new() { ["DE12"] = "alice" }, []))),
         ];
 
@@ -38,13 +36,11 @@ public sealed class AutomaticBackupTests
 
         Directory.GetFiles(bank.Latest).Append(bank.Latest).Append(bank.Folder).Should()
             .AllSatisfy(BackupTests.ShouldBeOwnerOnly);
-        Uri replaced = invitation.Find()!;
         await site.LoseBankAsync();
         Directory.Delete(treasurer, recursive: true);
         DownloadMemory startedEarly = DownloadMemory.Load(treasurer);
         await BankBackup.RestoreAsync(bank.Latest, site.Folder, null, default);
 
-        invitation.Find().Should().Be(replaced);
         startedEarly.Choices.Payers.Should().Contain("DE12", "alice");
         await site.StartBankAsync();
         site.Bank.Service.Policy.Suspended.Should().Equal("alice");

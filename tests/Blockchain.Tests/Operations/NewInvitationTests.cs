@@ -74,7 +74,8 @@ public sealed class NewInvitationTests
         await using UiHost ui = await UiHost.StartAsync(found!, null, default);
         await ui.WaitUntilSubscribedAsync([0, 1], default).WaitAsync(SmallNetwork.Patience);
         using HttpClient http = new();
-        (await http.GetStringAsync(new Uri(ui.Address, "/api/ledger"))).Should().Contain("alice");
+        (await http.GetStringAsync(new Uri(ui.Address, $"/api/ledger?{ui.Address.Fragment[1..]}")))
+            .Should().Contain("alice");
         (await Assert.ThrowsAsync<CliException>(() => WatchedBank.FindAsync(
             asked with { Bank = site.Invitation }, true, new DataFolders(site.PathOf("empty")), default)))
             .Message.Should().Contain("requires an account or an invitation");

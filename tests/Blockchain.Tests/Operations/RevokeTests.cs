@@ -34,16 +34,14 @@ public sealed class RevokeTests
         await site.MemberAsync("bob");
         await site.Awaiting(each => each.AdminAsync("revoke", "ann"))
             .Should().ThrowAsync<ApiException>().WithMessage("*is open. Close it first*");
-        await site.AdminAsync("close", "ann");
-        await SmallNetwork.UntilAsync(ann, process => process.Ledger.Find(1)!.IsClosed);
 
-        RevocationDto first = (RevocationDto)(await site.AdminAsync("revoke", "ANN")).Json;
+        RevocationDto first = ((BookingDto)(await site.AdminAsync("close", "ANN")).Json).Revocation!;
         await site.AdminAsync("deposit", "bob", "40", "hardship fund");
 
         first.Should().BeEquivalentTo(new RevocationDto(1, "ann", true, true, []));
         (await Site.EndOfAsync(ann)).Should().Be(new ClientEvent.JoinRefused(JoinRefusal.Revoked));
         (await CommandLine.RunAsync(["export", "ann", "--data", home, "--output", site.PathOf("own")])).Should().Be(0);
-        File.ReadAllText(site.PathOf("own")).Should().Contain("CLOSE").And.NotContain("hardship");
+        File.ReadAllText(site.PathOf("own")).Should().Contain("ann").And.NotContain("hardship");
         (await site.AdminAsync("revoke", "ann")).Json
             .Should().BeEquivalentTo(first with { Changed = false, InvitationReplaced = false });
         await site.Awaiting(each => each.AdminAsync("resume", "ann")).Should().ThrowAsync<ApiException>();
@@ -87,7 +85,6 @@ public sealed class RevokeTests
         Stream[] streams = await Task.WhenAll(readers.Select(reader => reader.GetStreamAsync(SharedRoutes.Steps)));
 
         await site.AdminAsync("close", "ann");
-        await site.AdminAsync("revoke", "ann");
 
         foreach ((HttpClient reader, Stream stream) in readers.Zip(streams))
         {
@@ -118,7 +115,6 @@ public sealed class RevokeTests
         Uri stored = site.Invitation!;
         string standby = File.ReadAllText(site.Folder.Invitation);
         await site.AdminAsync("close", "ann");
-        await site.AdminAsync("revoke", "ann");
         string? right = Pin.RightOf(Current(site));
         await site.BackupAsync();
 
@@ -132,6 +128,8 @@ public sealed class RevokeTests
         site.Store = newLedger() is { } empty ? Blockchain.Bank.Postgres.PostgresAddress.Parse(empty) : null;
         await site.RestoreAsync();
         await site.StartBankAsync();
+        Pin.RightOf(site.Invitation!).Should().NotBe(right);
+        right = Pin.RightOf(site.Invitation!);
         await ShouldBeRevokedAsync();
 
         async Task ShouldBeRevokedAsync()

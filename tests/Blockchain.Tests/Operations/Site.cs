@@ -27,6 +27,9 @@ internal sealed class Site : IAsyncDisposable
 
     public TimeProvider BankClock { get; set; } = TimeProvider.System;
 
+    /// <summary>Whether a <see cref="WatchfulOperator"/> releases the bank after a restore.</summary>
+    public bool IsAttended { get; set; } = true;
+
     public BankHost Bank => _bank!;
 
     public Uri? Invitation { get; private set; }
@@ -59,6 +62,10 @@ internal sealed class Site : IAsyncDisposable
             taken: Store is null ? null : await BankStandby.TakeAsync(options, _ => { }, default));
         await Bank.StartAsync(default);
         Invitation = Bank.Invitation ?? Bank.Address;
+        if (IsAttended)
+        {
+            WatchfulOperator.Attend(Bank.Service);
+        }
     }
 
     public async Task StopBankAsync()
@@ -146,10 +153,11 @@ internal sealed class Site : IAsyncDisposable
 
     public Task<BackupResult> RestoreAsync() => BankBackup.RestoreAsync(PathOf("backup"), Folder, Store, default);
 
+    /// <summary>Like a disk snapshot, it leaves the bank no way to tell that its ledger is old.</summary>
     public void RestoreByCopying()
     {
         Directory.CreateDirectory(Folder.Path);
-        foreach (string file in Directory.GetFiles(PathOf("backup")))
+        foreach (string file in Directory.GetFiles(PathOf("backup")).Where(file => !file.EndsWith("backup.json")))
         {
             File.Copy(file, Path.Combine(Folder.Path, Path.GetFileName(file)));
         }

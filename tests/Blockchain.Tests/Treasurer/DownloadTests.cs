@@ -316,7 +316,7 @@ public sealed class DownloadTests
             answers.Add((await desk.SendAsync("POST /page/import", request)).Body);
         }
 
-        answers.Add(await desk.RefuseAsync("revoke", new RevokeRequest("ann")));
+        answers.Add(await desk.RefuseAsync("revoke", new LeaverRequest("ann")));
         answers.Add(await desk.RefuseAsync("close", new CloseRequest("nobody", [])));
         answers.Add(await desk.RefuseAsync("link", new LinkRequest("club")));
         answers.Should().AllSatisfy(answer => answer.Should()

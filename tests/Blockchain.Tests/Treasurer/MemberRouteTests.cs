@@ -73,7 +73,7 @@ public sealed class MemberRouteTests
         foreach (bool isFirst in (bool[])[true, false])
         {
             OrderAnswer closed = await desk.PostAsync<OrderAnswer>("close", new CloseRequest("ann", asked.Doubts));
-            RevocationDto revoked = await desk.PostAsync<RevocationDto>("revoke", new RevokeRequest("ann"));
+            RevocationDto revoked = await desk.PostAsync<RevocationDto>("revoke", new LeaverRequest("ann"));
             (closed.IsDone, closed.Booking.Changed, revoked.Changed).Should().Be((true, isFirst, isFirst));
         }
     }

@@ -13,6 +13,7 @@ internal sealed class ClientReports(
     private readonly HashSet<int> _expected = [];
     private readonly HashSet<int> _reported = [];
     private readonly HashSet<int> _followers = [];
+    private readonly HashSet<int> _beforeRestart = [.. start.Policy.Hold?.Reported ?? []];
     private long _nowMs;
     private long _startedMs;
     private long _followersMs;
@@ -53,8 +54,12 @@ internal sealed class ClientReports(
     /// <summary>The accounts that may hold missing blocks: open ones that have not reported, and those that reported
     /// more than was recovered.</summary>
     public IEnumerable<int> Outstanding => Ledger.Accounts
-        .Where(account => !(account.IsClosed || HasReported(account.Id)) || recovery.Surplus(account.Id) > 0)
+        .Where(account => !(account.IsClosed || HasEverReported(account.Id)) || recovery.Surplus(account.Id) > 0)
         .Select(account => account.Id);
+
+    /// <summary>The open accounts that are not <see cref="Outstanding"/>.</summary>
+    public IEnumerable<int> Complete =>
+        Ledger.Accounts.Where(account => !account.IsClosed).Select(account => account.Id).Except(Outstanding);
 
     /// <summary>A client whose key change is missing can open no link. Recovery asks it what it holds instead.
     /// </summary>
@@ -111,9 +116,12 @@ internal sealed class ClientReports(
     public void Forget(int account)
     {
         _reported.Remove(account);
+        _beforeRestart.Remove(account);
         _followers.Remove(account);
     }
 
     /// <summary>A valid order or key rotation is waiting, so an idle bank stops waiting for a first client.</summary>
     public void WantWrite() => _isWriteWanted = true;
+
+    private bool HasEverReported(int account) => HasReported(account) || _beforeRestart.Contains(account);
 }

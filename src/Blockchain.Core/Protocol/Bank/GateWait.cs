@@ -44,13 +44,16 @@ internal abstract class GateWait(GateState state, ClientReports reports)
     }
 
     /// <summary>After a restore, every open account must report unless the operator releases it.</summary>
-    public sealed class ExplicitRestore(ClientReports reports, IReadOnlyList<int> released)
+    /// <remarks>A <see cref="RestoreHold"/> also keeps out the blocks that no checkpoint covers, because the holder
+    /// of a stolen key could make them up before the operator has suspended it again.</remarks>
+    public sealed class ExplicitRestore(ClientReports reports, BankPolicy policy)
         : GateWait(GateState.ExplicitRestore, reports)
     {
-        public override bool HasDemand => Reports.HasDemand || Reports.HasAnyFollowerReported;
+        public override bool HasDemand =>
+            policy.Hold is not null || Reports.HasDemand || Reports.HasAnyFollowerReported;
 
-        public override bool HasEnoughReports =>
-            Reports.HadTimeToReconnect && Accounts.ExceptBy(Excused, each => each.Id).All(IsAccountedFor);
+        public override bool HasEnoughReports => policy.Hold is null && Reports.HadTimeToReconnect
+            && Accounts.ExceptBy(Excused, each => each.Id).All(IsAccountedFor);
 
         public override IEnumerable<int> Awaited => Reports.Outstanding.Where(InsistsOn).Except(Excused);
 
@@ -61,7 +64,7 @@ internal abstract class GateWait(GateState state, ClientReports reports)
             ? []
             : Accounts.Where(HasNoClient).Select(account => account.Id);
 
-        public override bool InsistsOn(int account) => !released.Contains(account);
+        public override bool InsistsOn(int account) => !policy.ReleasedAccounts.Contains(account);
 
         // An account whose new key is among the missing blocks can only ask to join until those are recovered.
         private bool IsAccountedFor(Account account) => Reports.HasReported(account.Id) || account.IsClosed

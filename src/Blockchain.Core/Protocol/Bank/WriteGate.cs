@@ -88,6 +88,23 @@ internal sealed class WriteGate
         }
     }
 
+    /// <summary>Records in the policy who has reported, so that a restart does not ask them again.</summary>
+    public void RememberReports()
+    {
+        if (Policy.Hold is not { } hold || _state == GateState.Alarm)
+        {
+            return;
+        }
+
+        // An account is dropped at once, but added only when the blocks that it has supplied are durable.
+        bool isDurable = _log.DurableCount == _log.Count;
+        int[] reported = [.. Reports.Complete.Where(id => isDurable || hold.Reported.Contains(id))];
+        if (!reported.SequenceEqual(hold.Reported))
+        {
+            SetPolicy(Policy with { Hold = hold with { Reported = reported } });
+        }
+    }
+
     /// <summary>Opens the gate of an empty ledger, or else starts waiting for the members of the last view. Recovered
     /// blocks may name more members, so it is called again after them.</summary>
     public void Start()
@@ -134,7 +151,7 @@ internal sealed class WriteGate
     {
         if (Policy.AwaitsAllAccounts)
         {
-            return new GateWait.ExplicitRestore(Reports, Policy.ReleasedAccounts);
+            return new GateWait.ExplicitRestore(Reports, Policy);
         }
 
         return _mayBeBackup ? new GateWait.PossibleCopy(Reports) : new GateWait.Restart(Reports);

@@ -213,7 +213,8 @@ internal sealed class AccountSetup(MemberClient client)
     {
         try
         {
-            using IBankApi api = Rest.Bank(new BankAddresses(bank).Current, keys);
+            using IBankApi api = Rest.Bank(
+                new BankAddresses(bank.Fragment is "" ? LocalInvitation.Complete(bank, Data) : bank).Current, keys);
             return await api.GetAccountsAsync(client.Stopping);
         }
         catch (ApiException refused) when (refused.Status == 403)

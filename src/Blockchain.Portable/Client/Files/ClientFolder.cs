@@ -122,7 +122,7 @@ public sealed class ClientFolder : IDisposable
         };
         try
         {
-            folder.Load(name, bank, time ?? TimeProvider.System);
+            folder.Load(dataDirectory, name, bank, time ?? TimeProvider.System);
             return folder;
         }
         catch
@@ -207,7 +207,7 @@ public sealed class ClientFolder : IDisposable
                 continue;
             }
 
-            folder.Load(name, bank, time ?? TimeProvider.System);
+            folder.Load(dataDirectory, name, bank, time ?? TimeProvider.System);
             return folder;
         }
 
@@ -320,7 +320,7 @@ public sealed class ClientFolder : IDisposable
 
     private string File(string name) => System.IO.Path.Combine(Path, name);
 
-    private void Load(string name, string? bank, TimeProvider time)
+    private void Load(string dataDirectory, string name, string? bank, TimeProvider time)
     {
         ClientIdentity? stored = ClientIdentity.Read(File(IdentityName));
         Keys = LoadKeys(isKnown: stored is { Id: > 0 });
@@ -328,7 +328,7 @@ public sealed class ClientFolder : IDisposable
         HasNextKeys = System.IO.File.Exists(File(NextKeyName));
         Identity = stored ?? new ClientIdentity(name, ClientIdentity.UsualBank, 0, null, null);
         Identity = IsNew ? Identity with { NamedKey = Keys.PublicKey } : Identity;
-        Identity = bank is null ? Identity : Identity.At(new Uri(bank));
+        Identity = Identity.At(bank is null ? null : new Uri(bank), dataDirectory);
         _savedIdentity = stored;
 
         // An account keeps its saved address until the bank at the new one has accepted it.

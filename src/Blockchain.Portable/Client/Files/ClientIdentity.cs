@@ -46,6 +46,16 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
         return this with { Bank = bank.ToString() };
     }
 
+    /// <summary>The same, with the <see cref="LocalInvitation"/> unless the address has one.</summary>
+    /// <param name="bank">Null for the address that the client knows.</param>
+    internal ClientIdentity At(Uri? bank, string dataDirectory)
+    {
+        ClientIdentity moved = bank is null ? this : At(bank);
+        return bank is { Fragment: not "" }
+            ? moved
+            : moved with { Bank = LocalInvitation.Complete(new Uri(moved.Bank), dataDirectory).OriginalString };
+    }
+
     /// <summary>Reads the file.</summary>
     /// <returns>Null when there is none.</returns>
     /// <exception cref="StoreFaultException">It cannot be read, or is not what this program writes.</exception>

@@ -9,8 +9,8 @@ namespace Blockchain.Client.Links;
 /// <param name="Reason">As a clause.</param>
 internal sealed record BankRefusal(string? State, string Reason)
 {
-    public const string Restoring = "the bank is being restored from a backup or a replica. Keep this program open, "
-        + "because the bank may need its blocks";
+    public const string Restoring = "the bank is being restored from a backup or a replica. Keep this program open "
+        + "on every device that you use, because the bank may need its blocks";
 
     public bool IsRestoring => State is BankStates.Awaiting or BankStates.Recovering;
 

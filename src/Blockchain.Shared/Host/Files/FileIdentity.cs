@@ -8,6 +8,7 @@ internal readonly record struct FileIdentity(ulong Device, ulong Inode)
 {
     private const int WorkingDirectory = -100; // AT_FDCWD in <fcntl.h>
     private const uint InodeField = 0x100; // STATX_INO in <linux/stat.h>
+    private const uint BirthField = 0x800; // STATX_BTIME
 
     // FAT, exFAT, FUSE and network file systems may renumber a file that is open.
     private static readonly string[] StableFileSystems =
@@ -45,6 +46,28 @@ internal readonly record struct FileIdentity(ulong Device, ulong Inode)
         return result == 0 ? new FileIdentity(mac.Device, mac.Inode) : null;
     }
 
+    /// <summary>A text that a file keeps through a reboot and a change of its owner, and that a copy of it lacks.
+    /// </summary>
+    /// <returns>Null if the file system has nothing of that kind.</returns>
+    public static string? Lasting(string path)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return $"{File.GetCreationTimeUtc(path).Ticks}";
+        }
+
+        if (!IsStableIn(Path.GetDirectoryName(path)!) || Of(path) is not { } file)
+        {
+            return null;
+        }
+
+        // A reboot may renumber devices, and Linux gives the inode of a deleted file to the next one.
+        return OperatingSystem.IsLinux()
+            && LinuxStat(WorkingDirectory, Encoding.UTF8.GetBytes(path + '\0'), 0, BirthField, out LinuxStatus at) == 0
+            ? $"{file.Inode} {at.BirthSeconds}.{at.BirthNanoseconds:D9}"
+            : $"{file.Inode}";
+    }
+
     [DllImport("libc", EntryPoint = "statx")]
     private static extern int LinuxStat(int folder, byte[] path, int flags, uint mask, out LinuxStatus status);
 
@@ -58,6 +81,8 @@ internal readonly record struct FileIdentity(ulong Device, ulong Inode)
     [StructLayout(LayoutKind.Explicit, Size = 256)]
     private readonly record struct LinuxStatus(
         [field: FieldOffset(32)] ulong Inode, // stx_ino
+        [field: FieldOffset(80)] long BirthSeconds, // stx_btime
+        [field: FieldOffset(88)] uint BirthNanoseconds,
         [field: FieldOffset(136)] ulong Device); // stx_dev_major and stx_dev_minor
 
     // struct stat in <sys/stat.h> with 64-bit inodes, which on Intel is struct stat64.

@@ -14,7 +14,7 @@ public static class BankStates
     /// <summary>It has just started and is waiting for its members to reconnect.</summary>
     public const string Starting = "starting";
 
-    /// <summary>It was restored and is waiting for every account.</summary>
+    /// <summary>It was restored and is waiting for every account, or for its operator.</summary>
     public const string Awaiting = "awaiting";
 
     /// <summary>It is fetching missing blocks from a client.</summary>
@@ -39,6 +39,8 @@ public static class BankStates
         GateState.NewLedger => "the bank is creating a new ledger",
         GateState.Restart => "the bank has restarted and is waiting for its members to reconnect",
         GateState.PossibleCopy => "the bank is waiting for its members, in case its ledger is an older copy",
+        GateState.ExplicitRestore when bank.Policy.Hold is not null =>
+            "the bank was restored from a backup or a copy, and is waiting for its operator to release it",
         _ => Explain(Of(bank)),
     };
 
@@ -60,7 +62,7 @@ public static class BankStates
     public static string? Explain(string? state) => state switch
     {
         Starting => "the bank has just started and is waiting for its members to reconnect",
-        Awaiting => "the bank was restored from a backup or a replica, and is waiting for every account to connect",
+        Awaiting => "the bank was restored from a backup or a replica, and is waiting for its members or its operator",
         Recovering => "the bank is recovering missing blocks from its clients",
         Alarm => "a client holds a checkpoint that contradicts the ledger; writes have stopped",
         _ => null,

@@ -63,6 +63,10 @@ public sealed record BookingDto(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public OwedRow[]? Unpaid { get; init; }
 
+    /// <summary>After a closing: the end of the account's access.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RevocationDto? Revocation { get; init; }
+
     /// <summary>Set if a clock was in doubt when the block was booked.</summary>
     public string? ClockWarning { get; init; }
 
@@ -75,6 +79,12 @@ public sealed record BookingDto(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Note { get; init; }
 }
+
+/// <summary>The result of a revocation.</summary>
+/// <param name="Changed">False if the account's access was already revoked.</param>
+/// <param name="InvitationReplaced">Whether this command replaced the general invitation.</param>
+/// <param name="Warnings">What access remains.</param>
+public sealed record RevocationDto(int Id, string Name, bool Changed, bool InvitationReplaced, string[] Warnings);
 
 /// <summary>The ledger's format after an upgrade.</summary>
 /// <param name="Changed">False if it already had that format.</param>

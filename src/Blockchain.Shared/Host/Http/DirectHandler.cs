@@ -21,6 +21,8 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
 
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromMilliseconds(HostTiming.ConnectTimeoutMs);
 
+    private Proof? _proof;
+
     /// <summary>Whether the server itself has published the address, which then cannot be http by mistake.</summary>
     internal bool IsSchemeKnown { get; init; }
 
@@ -31,6 +33,16 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
         request.Headers.Authorization = Pin.RightOf(address) is { } right
             ? new(Scheme, right)
             : request.Headers.Authorization;
+
+        if (self is not null && address is { Scheme: "http" or "ws", IsLoopback: true })
+        {
+            long period = LocalProof.Period;
+            Proof proof = _proof = _proof is { } last && last.Period == period
+                ? last
+                : new Proof(period, LocalProof.Sign(self, period));
+            request.Headers.Remove(KeyProof.Header);
+            request.Headers.Add(KeyProof.Header, proof.Header);
+        }
 
         // .NET repeats a request without content if the connection closes before the response.
         if (request.Method == HttpMethod.Post)
@@ -161,6 +173,8 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
             _ => $"the TLS handshake with {address.Authority} failed: {cause}",
         };
     }
+
+    private sealed record Proof(long Period, string Header);
 
     private sealed class OwnKeyException(Exception cause) : AuthenticationException(cause.Message, cause);
 

@@ -8,6 +8,9 @@ namespace Blockchain.Host.Http;
 /// <param name="Key">An account's key, to present as a client certificate; null for none.</param>
 public sealed record ReadAccess(Uri Address, KeyPair? Key = null)
 {
+    /// <summary>Whether it has a key or a token.</summary>
+    public bool HasCredentials => Key is not null || Pin.RightOf(Address) is not null;
+
     /// <summary>Whether a server has turned a request down for its credentials. After many such requests it answers
     /// 429 instead of 403.</summary>
     public static bool IsRefusal(Exception fault) => fault is ApiException { Status: 403 or 429 };

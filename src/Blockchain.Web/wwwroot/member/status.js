@@ -34,7 +34,8 @@ const details = cause => cause ? ` Details: ${sentence(cause)}` : "";
 function outageBanner(running) {
     if (running?.isBankRestoring) {
         return ["The bank is being restored.", `Keep ${runner()} open: the bank may need the records ${onHere()}. `
-            + "Until it has finished, your balance may be out of date, and payments have to wait."];
+            + "Open your account on every other device that you use, too. Until the bank serves again, your balance "
+            + "may be out of date, and payments have to wait."];
     }
     return running?.isBankAlarmed ? ["ALARM: the bank has stopped.", "A member holds records that its ledger "
         + "contradicts. Your balance may be wrong, and payments have to wait. Tell your treasurer."] : undefined;

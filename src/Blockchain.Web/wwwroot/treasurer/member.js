@@ -1,6 +1,8 @@
 // One account: its link, its credit limit, and closing it.
 import { cents } from "../amounts.js";
 import { h, show } from "../dom.js";
+import { download } from "../export.js";
+import { send } from "../member/api.js";
 import {
     action, amountIn, amountInput, facts, field, form, hint, link, note, page, replace, section,
 } from "../member/parts.js";
@@ -43,7 +45,8 @@ function closeSection({ name, balance, managed }, onClosed) {
             return;
         }
         place.replaceChildren(h("div", { class: "stack", tabindex: -1 }, doubts.map(doubt => note("warn", `${doubt}.`)),
-            form([h("p", {}, "A closed account can never be opened again, and nothing can be collected from it.")],
+            form([h("p", {}, "A closed account can never be opened again, and nothing can be collected from it. Its "
+                + "member can no longer read the ledger, and the general link is replaced.")],
                 "Close it for good", () => close(doubts))));
         place.firstElementChild.focus();
     }
@@ -57,7 +60,7 @@ function closeSection({ name, balance, managed }, onClosed) {
 }
 
 /** @param {string} account @param {boolean} isRevoked */
-function revokeSection(account, isRevoked) {
+function leaverSection(account, isRevoked) {
     const place = h("div", { class: "stack", role: "status" });
     const done = () => note("plain", "This member's access has ended.");
 
@@ -67,9 +70,14 @@ function revokeSection(account, isRevoked) {
         place.replaceChildren(done(), ...warnings.map(warning => note("warn", `Note that ${warning}`)));
     }
 
+    async function saveStatement() {
+        download(`statement-${account}.csv`, await send("/page/statement",
+            { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ account }) }));
+    }
+
     place.append(isRevoked ? done() : form([hint("The member can still read the whole ledger. Ending that is "
         + "permanent, and also replaces the general link.")], "End their access", revoke));
-    return section("Access", place);
+    return section("Access", place, action("Download their statement", saveStatement));
 }
 
 /** @param {import("./types.js").Books} books @param {string} name @returns {HTMLElement} */
@@ -89,7 +97,7 @@ export function memberScreen({ accounts, status, site }, name) {
             ["State", account.closed ? "Closed" : account.managed ? "Not claimed yet" : "Claimed by its member"],
             ["History", site && accountPage(site, `accounts/history/${name}`, "On the account page")],
         ]),
-        account.closed ? revokeSection(name, standing?.revoked ?? false) : [
+        account.closed ? leaverSection(name, !found.closed || (standing?.revoked ?? false)) : [
             account.managed && personalLink(name), limitSection(account),
             closeSection(account, () => replace(screen, describe({ ...account, closed: true }))),
         ],

@@ -13,8 +13,8 @@ const MAX_NAMES = 20;
 /** @type {Record<string, Warning>} */
 const STATES = {
     starting: ["warn", "The bank has just started, and is waiting for its members. Try again in a moment."],
-    awaiting: ["bad", "The bank was restored from a backup. It books nothing until the members have opened their "
-        + "account pages, or your operator ends the wait."],
+    awaiting: ["bad", "The bank was restored from a backup. It books nothing until your operator releases it. Before "
+        + "that, the members should open their account on every device that they use."],
     recovering: ["bad", "The bank is fetching lost records from its members. It books nothing until it has them."],
     alarm: ["bad", "A member's records contradict the bank's, so the bank has stopped. Tell your operator."],
 };
