@@ -38,7 +38,7 @@ internal static class BankBackup
     public static string PayersIn(LedgerFolder backup) => Path.Combine(backup.Path, DataFolders.Downloads);
 
     /// <summary>Restores a backup to a place that has no ledger, or continues an interrupted restore. The bank will
-    /// wait for the operator, and make a new invitation.</summary>
+    /// wait for the operator, and has a new general invitation.</summary>
     /// <param name="store">PostgreSQL for the ledger; null for the folder.</param>
     /// <param name="suspend">Names to suspend, besides those that the backup has suspended.</param>
     public static async Task<BackupResult> RestoreAsync(
@@ -62,6 +62,12 @@ internal static class BankBackup
         LedgerState ledger = Copy(source, target, policy, cancel);
         target.Close();
         RestorePayers(backup, bank);
+        if (new Invitation(backup).Find() is { } old)
+        {
+            // It may have been replaced since, because it had leaked.
+            new Invitation(bank).Replace(old);
+        }
+
         BackupFolder.CopySecret(backup.Key, bank.Key);
         RestoreTarget.Finish(bank);
         string[] unclaimed =
@@ -107,6 +113,7 @@ internal static class BankBackup
             }
 
             Array.ForEach(Directory.GetFiles(path, "lock*"), FolderOwner.Delete);
+            BackupFolder.CopySecret(bank.Invitation, backup.Invitation);
             BackupFolder.CopySecret(bank.Key, backup.Key);
             BackupFolder.CopySecret(PayersOf(bank), PayersIn(backup));
             AuditReport report = await BackupSource.AuditBankAsync(backup, audit, cancel);

@@ -79,8 +79,8 @@ public static class InviteVerb
         {
             throw new CliException(
                 ExitCode.Failed,
-                $"there is no invitation in {folder.Path}. A restored bank makes a new one when it starts. For other "
-                    + "machines, start the bank with --listen 0.0.0.0:8000 --allow-remote, or with --web ADDRESS.");
+                $"no bank in {folder.Path} can be reached from other machines. Start it with --listen "
+                    + "0.0.0.0:8000 --allow-remote, or with --web ADDRESS for browsers.");
         }
 
         line = replace ? invitation.Replace(line) : line;

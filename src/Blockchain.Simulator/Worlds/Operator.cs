@@ -121,7 +121,8 @@ internal sealed class Operator(World world)
 
     private void AttendRestore(BankProcess bank)
     {
-        if (bank is { Policy.Hold: not null, Gate: GateState.ExplicitRestore } && bank.Awaited.All(bank.IsConnected))
+        if (bank is { Policy.Hold: not null, Gate: GateState.ExplicitRestore }
+            && bank.Awaited.All(id => bank.IsConnected(id) || bank.UnrecoveredBlocks(id) > 0))
         {
             Release(bank, name: null);
         }

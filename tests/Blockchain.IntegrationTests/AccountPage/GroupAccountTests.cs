@@ -188,6 +188,7 @@ public sealed class GroupAccountTests(Chromium browser)
         (await maria.Page.InnerTextAsync("#lost")).Should().NotContain("pending", "nothing will be sent by itself");
         Directory.CreateDirectory(copy);
         Array.ForEach(Directory.GetFiles(bank), file => File.Copy(file, Path.Combine(copy, Path.GetFileName(file))));
+        File.Delete(Path.Combine(copy, "origin"));
         await club.StartBankAsync();
         await maria.SeeAsync("Up to date.");
         await club.StopBankAsync();

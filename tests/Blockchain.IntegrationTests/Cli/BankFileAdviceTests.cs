@@ -151,7 +151,7 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
         Directory.Move(_data.Sub("bank"), _data.Sub("aside"));
         await RunAsync("restore monday");
 
-        (await RestartAsync()).Should().Contain(" 10.00");
+        (await RestartAsync(isHeld: true)).Should().Contain(" 10.00");
     }
 
     [FileSwapTheory]
@@ -224,10 +224,12 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
     }
 
     /// <returns>The balance that alice then sees.</returns>
-    private async Task<string> RestartAsync(bool isRestored = false)
+    private async Task<string> RestartAsync(bool isRestored = false, bool isHeld = false)
     {
         await StartAsync(isRestored ? " --restored" : "");
+        Task released = isRestored || isHeld ? RestoreOperator.ReleaseAsync(_data) : Task.CompletedTask;
         string balance = await RunAsync(Balance);
+        await released;
         _bank.Errors.Text.Should().NotContainAny("may be missing", "starts a new one");
         return balance;
     }

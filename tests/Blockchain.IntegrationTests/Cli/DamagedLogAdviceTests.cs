@@ -50,7 +50,7 @@ public sealed class DamagedLogAdviceTests : IDisposable
         await Conditions.UntilAsync(
             async () => (await RunAsync("admin status")).Split('\n').Any(line => line.Trim() == "awaited    alice"),
             "the bank has heard from Bob and waits for Alice", ProcessRunner.Patience);
-        (await RunAsync(Client("alice", "balance"))).Should().Contain("260.00");
+        (await AfterReleaseAsync()).Should().Contain("260.00");
         await RunAsync($"reconcile {_url} 320");
         await RunAsync("admin deposit alice 200 --key seen");
         await RunAsync("admin deposit bob 400 --key unseen");
@@ -83,7 +83,7 @@ public sealed class DamagedLogAdviceTests : IDisposable
         Directory.Move(_data.Sub("bank"), _data.Sub("damaged"));
         await RunAsync("restore monday");
         await using ProcessRunner restored = await StartAsync(Bank);
-        (await RunAsync(Client("alice", "balance"))).Should().Contain("610.00");
+        (await AfterReleaseAsync()).Should().Contain("610.00");
     }
 
     [Fact]
@@ -97,7 +97,6 @@ public sealed class DamagedLogAdviceTests : IDisposable
             await RunAsync(Client("bob", "withdraw 10"));
             place = LengthOf(log) + 100;
             await RunAsync("admin close bob --yes");
-            await RunAsync("admin revoke bob");
             await RunAsync("admin deposit alice 1");
             bank.Kill();
             await bank.WaitForExitAsync();
@@ -109,10 +108,9 @@ public sealed class DamagedLogAdviceTests : IDisposable
         (await RunAsync("admin revoke bob", exit: 1)).Should().Contain("is open");
         await RunAsync("admin suspend bob");
         await using ProcessRunner bob = ProcessRunner.Start(_data, "client", "--name", "bob", "--bank", _url, "--stay");
-        await RunAsync(Client("alice", "balance"));
+        await AfterReleaseAsync();
         (await bob.WaitForExitAsync()).Errors.Should().Contain("suspended");
-        await RunAsync("admin close bob --yes");
-        (await RunAsync("admin revoke bob")).Should().Contain("is revoked");
+        (await RunAsync("admin close bob --yes")).Should().Contain("is revoked");
     }
 
     [Fact]
@@ -163,6 +161,14 @@ public sealed class DamagedLogAdviceTests : IDisposable
     }
 
     private string[] Client(string name, string command) => ["client", "--name", name, "--bank", _url, "-c", command];
+
+    /// <returns>The balance of alice, who is the last to report.</returns>
+    private async Task<string> AfterReleaseAsync()
+    {
+        Task<string> balance = RunAsync(Client("alice", "balance"));
+        await RestoreOperator.ReleaseAsync(_data);
+        return await balance;
+    }
 
     private async Task<ProcessRunner> StartAsync(string line)
     {

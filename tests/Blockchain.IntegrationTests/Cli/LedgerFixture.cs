@@ -70,6 +70,9 @@ public sealed class LedgerFixture : IAsyncLifetime
             File.Copy(file, to);
         }
 
+        // Its bank serves without a release.
+        File.Delete(copy.Sub("bank", "origin"));
+
         return copy;
     }
 

@@ -136,11 +136,10 @@ public sealed class WebListenerTests
         RunResult refused = await ProcessRunner.RunAsync(data, "invite", "--web", "--new");
         refused.ExitCode.Should().Be(1);
         refused.Errors.Should().Contain("was not replaced");
-        (await File.ReadAllTextAsync(data.Sub("bank", "invitation"))).Should().Contain(leaked.Fragment);
+        (await File.ReadAllTextAsync(data.Sub("bank", "invitation"))).Should().NotContain(leaked.Fragment);
 
         RunResult replaced = await ProcessRunner.RunAsync(data, "invite", "--new");
         replaced.ExitCode.Should().Be(0, "{0}", replaced);
-        replaced.Errors.Should().Contain("is replaced");
         await using ProcessRunner restored = await StartAsync(data, usesTls: false);
         Uri link = new((await ProcessRunner.RunAsync(data, "invite", "--web")).Output);
         replaced.Output.Should().Contain(link.Fragment);

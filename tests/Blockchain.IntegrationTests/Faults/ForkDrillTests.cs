@@ -56,7 +56,7 @@ public sealed class ForkDrillTests : IAsyncLifetime
         ProcessRunner[] present = [Follow("alice"), Follow("bob")];
         await RestoreAsync();
         await UntilAsync(status => status is { State: BankStates.Awaiting, Awaited: ["carol"] });
-        (await OfficeAsync(Guide("admin release", "carol"))).Errors.Should().Contain("can cause a fork");
+        (await OfficeAsync(Guide("admin release"))).Errors.Should().Contain("can cause a fork");
         await ClientAsync("erin", "t bob 4 kept");
         await Task.WhenAll(present.Select(StopAsync));
 
@@ -194,6 +194,7 @@ public sealed class ForkDrillTests : IAsyncLifetime
     {
         string page = File.ReadAllText(Repository.PathOf("docs", "restore.md"));
         string line = Regex.Match(page, $"blockchain ({command}[^`\r\n]*)").Groups[1].Value.Replace("NAME", name);
+        line = line.Replace(" --data /var/lib/blockchain", "").Replace("/bank/latest", "/monday");
         line = Regex.Replace(line, @"--listen \S+", $"--listen {_address}").Replace("--allow-remote", "--tls");
         return [.. line.Split(' ').Select(word => word.Replace("/backups", _elsewhere.Path))];
     }

@@ -163,6 +163,7 @@ public sealed class ModelTests : IAsyncLifetime
         JsonNode status = JsonNode.Parse(await _deployment.RunAsync("admin", "status", "--json"))!;
         status["awaited"]!.AsArray().GetValues<string>().Should().Contain(absent);
         await _deployment.StartAsync(absent);
+        await RestoreOperator.ReleaseAsync(_deployment.Data);
         await _deployment.WaitUntilReadyAsync();
 
         // As the operations guide requires: a deposit that has reached no client is lost with the bank's disk.

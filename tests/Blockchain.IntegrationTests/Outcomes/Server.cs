@@ -45,7 +45,7 @@ internal sealed class Server : IAsyncDisposable
         await RunAsync("client --name alice -c balance");
     }
 
-    /// <summary>Starts a bank on a copy of a stopped bank's folder.</summary>
+    /// <summary>Starts a bank on a copy of a stopped bank's folder, which it takes for the original.</summary>
     public Task StartCopyAsync(Server original, string command = "bank")
     {
         Directory.CreateDirectory(Data.Sub("bank"));
@@ -54,6 +54,7 @@ internal sealed class Server : IAsyncDisposable
             File.Copy(file, Data.Sub("bank", Path.GetFileName(file)));
         }
 
+        File.Delete(Data.Sub("bank", "origin"));
         return StartAsync(command);
     }
 

@@ -93,6 +93,7 @@ public sealed class TabLedgerTests(Chromium browser)
             async () => (await bank.RunAsync("export", bank.Address)).Contains("only in the tab"),
             "the bank has the payment", ProcessRunner.Patience);
 
+        await bank.RunAsync("admin", "release");
         (await bank.AsAliceAsync("balance")).Should().Contain("11.00");
         await bob.PayAliceAsync("afterward");
         (await bank.MemosAsync()).Should().Equal("only in the tab", "afterward");

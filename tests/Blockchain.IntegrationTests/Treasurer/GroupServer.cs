@@ -7,7 +7,7 @@ namespace Blockchain.IntegrationTests.Treasurer;
 
 /// <summary>A machine that runs the manual's commands. It starts the units' commands in place of systemd, and real
 /// Caddy with its internal certificates, on free loopback ports under the name bank.test.</summary>
-/// <param name="volume">What is mounted at /mnt/backup.</param>
+/// <param name="volume">What is mounted at /backups.</param>
 /// <param name="ports">Those that replace 443, 8443, 8080 and 8090.</param>
 internal sealed class GroupServer(TempFolder volume, int[] ports) : IAsyncDisposable
 {
@@ -19,7 +19,7 @@ internal sealed class GroupServer(TempFolder volume, int[] ports) : IAsyncDispos
         ("bank.example.org:8443", $"bank.test:{ports[1]}"), ("bank.example.org", $"bank.test:{ports[0]}"),
         ("${HOST}:8443", $"bank.test:{ports[1]}"), ("${HOST}", $"bank.test:{ports[0]}"),
         ("127.0.0.1:8080", $"127.0.0.1:{ports[2]}"), ("127.0.0.1:8090", $"127.0.0.1:{ports[3]}"),
-        ("/mnt/backup", volume.Path),
+        ("/backups", volume.Path),
     ];
 
     /// <summary>The commands in one section of a page.</summary>

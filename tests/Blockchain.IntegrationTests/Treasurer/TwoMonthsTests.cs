@@ -211,8 +211,9 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
         await _treasurer.OpenMemberAsync("ann");
         await _treasurer.PressAsync("Close the account");
         await _treasurer.PressAsync("Close it for good");
-        await _treasurer.PressAsync("End their access");
         await _treasurer.SeeAsync("access has ended");
+        File.ReadAllText(await _treasurer.DownloadAsync("Download their statement", _bank.Office))
+            .Should().Contain("-25.00,0.00");
         await CollectAsync("june", [.. Names[1..], "mia"]);
         await WithdrawAsync(_club, "100");
     }

@@ -222,7 +222,10 @@ public sealed class DistrustTests
     {
         string store = Path.Combine(network.DataDirectory, "bank");
         await network.StopBankAsync();
-        Dictionary<string, byte[]> copy = Directory.GetFiles(store).ToDictionary(path => path, File.ReadAllBytes);
+
+        // Without its mark, the bank does not know that it runs on a copy.
+        Dictionary<string, byte[]> copy = Directory.GetFiles(store).Except([Path.Combine(store, "origin")])
+            .ToDictionary(path => path, File.ReadAllBytes);
         await network.StartBankAsync();
         return async () =>
         {

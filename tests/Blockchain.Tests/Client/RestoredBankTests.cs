@@ -58,10 +58,11 @@ public sealed class RestoredBankTests
             .Be("a client holds a checkpoint that contradicts the ledger; writes have stopped");
     }
 
+    // Like a disk snapshot, it is not recognized as a copy.
     private static void Copy(string from, string to)
     {
         Directory.CreateDirectory(to);
-        foreach (string file in Directory.GetFiles(from))
+        foreach (string file in Directory.GetFiles(from).Except([Path.Combine(from, "origin")]))
         {
             File.Copy(file, Path.Combine(to, Path.GetFileName(file)));
         }

@@ -117,7 +117,7 @@ public sealed class WebSiteTests : IAsyncLifetime
         await _bank.Site.StopBankAsync();
         await _bank.Site.StartBankAsync(bank => bank.Tls = false);
         _bank.Site.Bank.WebLink.Should().BeNull();
-        (await CommandLine.RunAsync(["invite", "--data", _bank.Site.Data])).Should().Be(1);
+        (await CommandLine.RunAsync(["invite", "--web", "--data", _bank.Site.Data])).Should().Be(1);
     }
 
     [Fact]

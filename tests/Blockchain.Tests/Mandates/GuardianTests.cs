@@ -191,7 +191,8 @@ public sealed class GuardianTests
         await club.Site.Awaiting(site => site.AdminAsync("close", "cem")).Should().ThrowAsync<ApiException>()
             .WithMessage("*not closed*--yes*ann would have too few guardians to recover");
         await club.Site.AdminAsync("close", "cem", "--yes");
-        await club.Site.Awaiting(site => KeyRecovery.StartAsync(site.PathOf("new"), "ann", site.Invitation, default))
+        await club.Site.Awaiting(
+                site => KeyRecovery.StartAsync(site.PathOf("new"), "ann", site.CurrentInvitation, default))
             .Should().ThrowAsync<CliException>().WithMessage("*too few guardians*");
     }
 
@@ -214,7 +215,7 @@ public sealed class GuardianTests
         (await RecoverAsync("laptop")).IsDone.Should().BeTrue();
 
         Task<RecoveryStatus> RecoverAsync(string machine) =>
-            KeyRecovery.StartAsync(club.Site.PathOf(machine), "ann", club.Site.Invitation, default);
+            KeyRecovery.StartAsync(club.Site.PathOf(machine), "ann", club.Site.CurrentInvitation, default);
     }
 
     private static async Task<long> DepositAsync(Club club) =>

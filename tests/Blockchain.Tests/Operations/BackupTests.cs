@@ -19,7 +19,7 @@ public sealed class BackupTests
 
         (cold.Blocks, cold.Head).Should().Be((live.Blocks, live.Head));
         Directory.GetFiles(live.Path).Select(Path.GetFileName).Should()
-            .BeEquivalentTo("backup.json", "bank.key", "ledger.db", "ledger.seal");
+            .BeEquivalentTo("backup.json", "bank.key", "invitation", "ledger.db", "ledger.seal");
         Directory.GetFiles(live.Path).Append(live.Path).Should().AllSatisfy(ShouldBeOwnerOnly);
         File.Delete(site.Folder.Database);
         await site.RestoreAsync();

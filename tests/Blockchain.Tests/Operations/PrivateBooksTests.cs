@@ -152,7 +152,7 @@ public sealed class PrivateBooksTests : IAsyncLifetime
         foreach (string[] order in (string[][])
             [
                 ["deposit", "alice", "5"], ["import", _site.PathOf("members.csv")],
-                ["deposit", "--file", _site.PathOf("deposits.csv"), "--dry-run"],
+                ["deposit", _site.PathOf("deposits.csv"), "--dry-run"],
             ])
         {
             await _site.Awaiting(site => site.AdminAsync(order)).Should().ThrowAsync<ApiException>()

@@ -57,7 +57,8 @@ public sealed class RejoinTests
     {
         await using Site site = await ResolvedForkAsync(rotatesKey: true);
 
-        RejoinPlan plan = await RejoinAsync(site, "alice");
+        await ExpectRefusalAsync(site, "alice", "*'blockchain invite'*--bank*");
+        RejoinPlan plan = await RejoinAsync(site, "alice", site.Invitation);
 
         plan.Warnings.Should().ContainMatch("*another key*");
         await SmallNetwork.PayAsync(await site.MemberAsync("alice"), 2, 1_00);

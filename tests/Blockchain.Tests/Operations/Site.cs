@@ -34,6 +34,9 @@ internal sealed class Site : IAsyncDisposable
 
     public Uri? Invitation { get; private set; }
 
+    /// <summary>The same, after a command has replaced it.</summary>
+    public Uri? CurrentInvitation => new Invitation(Folder).Find();
+
     public string Data => _data.Path;
 
     public LedgerFolder Folder => new(PathOf("bank"));

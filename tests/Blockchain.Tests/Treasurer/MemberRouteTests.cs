@@ -74,8 +74,21 @@ public sealed class MemberRouteTests
         {
             OrderAnswer closed = await desk.PostAsync<OrderAnswer>("close", new CloseRequest("ann", asked.Doubts));
             RevocationDto revoked = await desk.PostAsync<RevocationDto>("revoke", new LeaverRequest("ann"));
-            (closed.IsDone, closed.Booking.Changed, revoked.Changed).Should().Be((true, isFirst, isFirst));
+            (closed.IsDone, closed.Booking.Changed, closed.Booking.Revocation!.Changed, revoked.Changed)
+                .Should().Be((true, isFirst, isFirst, false));
         }
+    }
+
+    [Fact]
+    public async Task The_treasurer_gets_the_statement_of_a_closed_account_and_of_no_other()
+    {
+        await using Desk desk = await Desk.StartAsync("name,balance\nann,12.34\nbob,5\n");
+        await desk.ActAsAsync("ann", "withdraw 12.34 farewell");
+        await desk.PostAsync<OrderAnswer>("close", new CloseRequest("ann", Reviewed: []));
+
+        (await desk.SendAsync("POST /page/statement", new LeaverRequest("ann"))).Body
+            .Should().Match("*12.34*,0.00,farewell*");
+        (await desk.RefuseAsync("statement", new LeaverRequest("bob"))).Should().Contain("not closed");
     }
 
     private static ImportRequest Import(string csv) => new(Encoding.UTF8.GetBytes(csv), null, null);

@@ -20,7 +20,7 @@ public sealed class TreasurerAccessTests
     [
         "GET /page/state", "POST /page/finalize", "POST /page/deposit", "POST /page/download", "GET /page/progress",
         "POST /page/import", "POST /page/link", "POST /page/reinvite", "POST /page/limit", "POST /page/close",
-        "POST /page/revoke",
+        "POST /page/revoke", "POST /page/statement",
     ];
 
     [Fact]

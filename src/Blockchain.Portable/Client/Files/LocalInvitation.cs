@@ -1,4 +1,3 @@
-using Blockchain.Client.Links;
 using Blockchain.Host.Keys;
 
 namespace Blockchain.Client.Files;
@@ -10,7 +9,7 @@ internal static class LocalInvitation
     /// <returns>The address with that bank's current invitation; unchanged if it is another bank's.</returns>
     public static Uri Complete(Uri address, string dataDirectory) =>
         address is { Scheme: "http", IsLoopback: true } && Read(dataDirectory) is { Scheme: "http" } own
-        && Pin.RightOf(own) is not null && new BankAddresses(address).All.Any(each => each.Port == own.Port)
+        && Pin.RightOf(own) is not null && own.Port == address.Port
             ? new UriBuilder(address) { Fragment = own.Fragment }.Uri
             : address;
 
