@@ -150,7 +150,7 @@ public static class BankServices
         }
 
         bool isInFolder = start.Store is SqliteLedgerStore;
-        if (start.Ledger.Count > 0 && policy.Hold is null
+        if (start.Ledger.Count > 0 && (policy.Hold is null || policy.IsRetired)
             && (options.Restored || (isInFolder && OriginMark.IsCopy(folder))))
         {
             Invitation invitation = provider.GetRequiredService<Invitation>();
@@ -162,10 +162,7 @@ public static class BankServices
             StoredPolicy.Save(start.Store, policy.WithHold(start.Ledger.Bookings.LatestMs));
         }
 
-        if (isInFolder)
-        {
-            OriginMark.Renew(folder);
-        }
+        (start.Store as SqliteLedgerStore)?.MarkAsOriginal();
     }
 
     private static async Task<IReadOnlyList<Block>> FetchAsync(

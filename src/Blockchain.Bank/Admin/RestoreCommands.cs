@@ -55,9 +55,11 @@ internal static class RestoreCommands
             await console.Notices.WriteLineAsync(line);
         }
 
-        if (!yes && console.CanAsk && !await console.ConfirmAsync(opens ? "Let the bank serve?" : "Stop waiting?"))
+        if (!yes && (opens || console.CanAsk)
+            && !await console.ConfirmAsync(opens ? "Let the bank serve?" : "Stop waiting?"))
         {
-            throw new CliException(ExitCode.Failed, "nothing was released.");
+            string advice = console.CanAsk ? string.Empty : " If all this is right, add --yes.";
+            throw new CliException(ExitCode.Failed, $"nothing was released.{advice}");
         }
 
         ReleaseDto result = await console.Attempt.SendAsync(
@@ -85,8 +87,8 @@ internal static class RestoreCommands
                     .Concat(status.SuspendedUnknown ?? [])),
             $"admission  {(status.AdmissionOpen ? "open" : "closed")}",
             $"awaited    {List(absent)}",
-            "Later settings are lost. First repeat any 'suspend' and 'admission closed', and suspend the accounts that",
-            "you have closed since.",
+            "Later settings are lost, so first repeat any 'suspend' and 'admission closed'. If an account that you",
+            "have closed is open again, suspend it now, and close it after the release.",
             WarnOfFork(absent is [] ? "a member's other device" : "an awaited member or another device"),
         ];
 

@@ -128,7 +128,8 @@ public sealed class PostgresStandby(
         {
             throw new StoreFaultException(
                 $"{address} does not wait for its replicas, so a failover could lose settled transfers. Set "
-                    + "synchronous_standby_names, or accept that loss with --allow-async-replicas.");
+                    + "synchronous_standby_names. To accept that loss, or if pg_stat_replication lists only backup "
+                    + "tools and subscribers, add --allow-async-replicas.");
         }
 
         RequiresSynchronousReplicas = false;

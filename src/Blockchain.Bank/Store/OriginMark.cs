@@ -4,7 +4,8 @@ using Blockchain.Host.Files;
 namespace Blockchain.Bank.Store;
 
 /// <summary>Tells a bank's folder from a copy of it, by a file that contains its own identity. The bank creates the
-/// file anew at each start and stop, so that a copy is noticed even if it overwrites the folder in place.</summary>
+/// file anew at each start and stop, and once a minute while it writes, so that an older copy is noticed even if it
+/// overwrites the folder in place.</summary>
 internal static class OriginMark
 {
     /// <summary>Whether a folder is a copy, of a bank's or of a backup. One of an older release has no mark.</summary>

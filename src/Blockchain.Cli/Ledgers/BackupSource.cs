@@ -14,12 +14,14 @@ namespace Blockchain.Cli.Ledgers;
 /// <c>restore</c> alike.</summary>
 internal sealed class BackupSource(string title, string path) : LedgerSource(title)
 {
+    public const string OfClient = "client backup";
+
     private readonly LedgerFolder _folder = new(path);
     private BackupManifest? _manifest;
     private bool _isIntact;
 
     /// <inheritdoc/>
-    public override string Kind => _manifest?.Client is null ? "bank" : "client backup";
+    public override string Kind => _manifest?.Client is null ? "bank" : OfClient;
 
     /// <inheritdoc/>
     internal override DateTimeOffset? BackupTime => Manifest.Created;

@@ -21,8 +21,8 @@ internal sealed record BankComparison(Objection? Objection, LedgerSource? Bank)
         "its bank cannot be read from here, so this copy may be out of date. Try again when the bank is running, or "
             + "name the bank as the source");
 
-    /// <summary>Audits a source for output that decides about money. A client's copy needs its bank. An export or a
-    /// backup is a record of an earlier day, and is compared only if its bank can be read.</summary>
+    /// <summary>Audits a source for output that decides about money. A copy of a client's or a bank's folder needs its
+    /// bank. An export or a backup records an earlier day, and is compared only if its bank can be read.</summary>
     /// <exception cref="CliException">The source is a client's copy whose download has not finished.</exception>
     public static async Task<(VerifiedLedger Ledger, BankComparison Comparison)> AuditAsync(
         LedgerSource source, string? bankKey, DataFolders folders, CancellationToken cancellation)
@@ -54,7 +54,9 @@ internal sealed record BankComparison(Objection? Objection, LedgerSource? Bank)
     }
 
     private static bool IsBank(LedgerSource source, DataFolders folders) => source is UrlSource { Kind: "bank" }
-        || (source is StoredLedgerSource stored && stored.IsStoreOf(folders));
+        || (source is StoredLedgerSource stored && stored.IsStoreOf(folders) && !IsSuperseded(stored));
+
+    private static bool IsSuperseded(LedgerSource source) => (source as StoredLedgerSource)?.IsSuperseded() == true;
 
     private static async Task<Objection?> FindStateAsync(LedgerSource source, CancellationToken cancellation) =>
         await source.HasForkAsync(cancellation) ? Objection.Forked
@@ -84,14 +86,15 @@ internal sealed record BankComparison(Objection? Objection, LedgerSource? Bank)
             }
         }
 
-        return new(copy is { Source.Kind: "client", IsForeign: false } ? NoBank : null, null);
+        bool needsBank = copy is { Source.Kind: "client", IsForeign: false } || IsSuperseded(copy.Source);
+        return new(needsBank ? NoBank : null, null);
     }
 
     /// <returns>Null if it is not the bank of this ledger.</returns>
     private static async Task<BankComparison?> CompareAsync(
         VerifiedLedger copy, LedgerSource bank, CancellationToken cancellation)
     {
-        if (await bank.ResolveAsync(cancellation) is not { Kind: "bank" })
+        if (await bank.ResolveAsync(cancellation) is not { Kind: "bank" } || IsSuperseded(bank))
         {
             return null;
         }

@@ -68,7 +68,7 @@ public static partial class LedgerSources
             ExitCode.Usage,
             Directory.Exists(text)
                 ? $"{text} holds no ledger. Specify a folder that contains {Database}, {Chain} or node.db, or its "
-                    + "parent data folder."
+                    + "parent data folder. In the folder of 'bank --backup', specify latest."
                 : $"there is no file, folder, client, node or address '{text}'. Clients are looked for in "
                     + $"{folders.Clients}.");
     }

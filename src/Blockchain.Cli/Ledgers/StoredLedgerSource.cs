@@ -95,6 +95,9 @@ public sealed class StoredLedgerSource(string title, Func<ILedgerReader> open, F
     internal bool IsStoreOf(DataFolders folders) =>
         KeyFolder is not { } folder || Path.GetRelativePath(folders.Bank, folder.Path) == ".";
 
+    /// <summary>Whether the ledger may have continued elsewhere, so that a bank would not simply start on it.</summary>
+    internal bool IsSuperseded() => ReadPolicy().IsRetired || (KeyFolder is { } folder && OriginMark.IsCopy(folder));
+
     /// <summary>The public key of the bank in a folder; null if it cannot be read.</summary>
     internal static PublicKey? KeyIn(LedgerFolder folder)
     {

@@ -11,8 +11,9 @@ internal static class Verdicts
     /// <param name="bankKey">The hash that the user has named, which every valid source has; null for none.</param>
     public static SourceResult[] Judge(SourceResult[] results, string? bankKey, DataFolders folders)
     {
-        // Lazy, so that the data folder is read only for a source that needs it.
-        IEnumerable<string?> trusted = results.Where(each => each is { IsForeign: false, Report.Holds: true })
+        // Lazy, so that the data folder is read only for a source that needs it. A key backup only names a bank.
+        IEnumerable<string?> trusted = results
+            .Where(each => each is { IsForeign: false, Report.Holds: true, Kind: not BackupSource.OfClient })
             .Select(each => each.BankKey).Prepend(bankKey).Concat(KnownBanks.Keys(folders).Select(BankKeyHash.Of));
         return Array.ConvertAll(results, result =>
             result.Report is { Holds: true } && FindObjection(result, trusted) is { } objection

@@ -1,4 +1,5 @@
 using Blockchain.Bank;
+using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Core.Bytes;
@@ -24,6 +25,8 @@ internal sealed class AutomaticBackup(BankHost host, BankOptions options, TimePr
     private readonly LedgerFolder _bank = new(options.Folder);
     private readonly string _folder = options.Backup!;
     private Taken? _last;
+    private bool _isStopped;
+    private ILedgerReader? _closedStore;
 
     /// <summary>The space that a backup leaves free, because the ledger may be on the same disk.</summary>
     public long ReserveBytes { get; set; } = 32 << 20;
@@ -32,18 +35,30 @@ internal sealed class AutomaticBackup(BankHost host, BankOptions options, TimePr
     public static TimeSpan PauseAfter(TimeSpan duration) =>
         TimeSpan.FromTicks(Math.Clamp(duration.Ticks * PauseFactor, MinPause.Ticks, MaxPause.Ticks));
 
-    /// <summary>Runs the bank and its backups. When told to stop, it first backs up the latest changes.</summary>
+    /// <summary>Runs the bank and its backups. Once it has been stopped, the last one has all of its blocks.</summary>
     public async Task ServeAsync(CancellationToken stop)
     {
-        using CancellationTokenSource end = new(Timeout.InfiniteTimeSpan, time);
-        await using CancellationTokenRegistration limit = stop.Register(() => end.CancelAfter(StopTimeout));
+        using CancellationTokenSource end = CancellationTokenSource.CreateLinkedTokenSource(stop);
         CancellationToken ended = end.Token;
-        Task serving = host.WaitAsync(ended);
+        Task repeating = Task.Run(() => RepeatAsync(ended), CancellationToken.None);
+        try
+        {
+            await host.WaitAsync(stop);
+        }
+        finally
+        {
+            await end.CancelAsync();
+        }
 
         // A backup may hang on its disk, so the bank never waits for one to be canceled.
-        await Task.WhenAny(serving, Task.Run(() => RepeatAsync(stop, ended), CancellationToken.None));
-        await end.CancelAsync();
-        await serving;
+        using CancellationTokenSource limit = new(StopTimeout, time);
+        CancellationToken late = limit.Token;
+        await Task.Run(() => FinishAsync(repeating, late), CancellationToken.None).WaitAsync(late)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (late.IsCancellationRequested)
+        {
+            host.Service.Log.BackupFailed("the last one took too long. Before you move the bank, run 'backup'.");
+        }
     }
 
     /// <summary>Takes a backup if anything has changed, or if today has none.</summary>
@@ -53,7 +68,7 @@ internal sealed class AutomaticBackup(BankHost host, BankOptions options, TimePr
         long start = time.GetTimestamp();
         try
         {
-            if (await LiveLedger.TakeAsync(host, cancel) is not { } ledger)
+            if (await TakeAsync(cancel) is not { } ledger)
             {
                 host.Backups.Fail(NotServing);
                 return CheckInterval;
@@ -89,17 +104,29 @@ internal sealed class AutomaticBackup(BankHost host, BankOptions options, TimePr
         ? fault.Message
         : $"writing to {_folder} failed: {fault.GetBaseException().Message.TrimEnd('.')}. The bank keeps trying.";
 
-    private async Task RepeatAsync(CancellationToken stop, CancellationToken ended)
+    private async Task RepeatAsync(CancellationToken ended)
     {
-        using CancellationTokenSource wake = CancellationTokenSource.CreateLinkedTokenSource(stop, ended);
-        while (!wake.IsCancellationRequested)
+        while (!ended.IsCancellationRequested)
         {
-            await Task.Delay(await CheckAsync(ended), time, wake.Token)
+            await Task.Delay(await CheckAsync(ended), time, ended)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
         }
-
-        await CheckAsync(ended);
     }
+
+    private async Task FinishAsync(Task repeating, CancellationToken cancel)
+    {
+        await repeating;
+        _isStopped = true;
+        await CheckAsync(cancel);
+        _closedStore?.Dispose();
+    }
+
+    private async Task<LiveLedger?> TakeAsync(CancellationToken cancel) => _isStopped
+        ? LiveLedger.OfStopped(host, _closedStore ??= OpenStore())
+        : await LiveLedger.TakeAsync(host, cancel);
+
+    private ILedgerReader OpenStore() =>
+        options.Store is { } server ? PostgresLedger.Open(server) : SqliteLedger.OpenStopped(_bank);
 
     private Task<string> AddAsync(LiveLedger ledger, DateTimeOffset now, CancellationToken cancel)
     {
@@ -120,7 +147,7 @@ internal sealed class AutomaticBackup(BankHost host, BankOptions options, TimePr
         return new BackupSeries(_folder).AddAsync(now, ledger.Continues, async path =>
         {
             await BankBackup.CreateAsync(_bank, ledger with { BeforePage = EnsureRoom }, path, audit, cancel);
-            _ = await LiveLedger.TakeAsync(host, cancel) ?? throw new CliException(ExitCode.Failed, NotServing);
+            _ = await TakeAsync(cancel) ?? throw new CliException(ExitCode.Failed, NotServing);
         });
     }
 

@@ -37,8 +37,8 @@ internal sealed class BackupSeries(string folder)
             throw new CliException(
                 ExitCode.Failed,
                 $"{newest.Path} has blocks that this bank lacks, so it is a newer backup or one of another ledger. "
-                    + "Check that the bank runs on the right ledger. If it does, keep those backups, and name another "
-                    + "folder with --backup.");
+                    + "Check that the bank runs on the right ledger. If it does, move the numbered folders into a "
+                    + "subfolder, and a new series begins.");
         }
 
         DeleteScratch();

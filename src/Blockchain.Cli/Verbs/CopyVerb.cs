@@ -8,6 +8,7 @@ using Blockchain.Commands;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Files;
 
@@ -50,6 +51,13 @@ public static class CopyVerb
         using ILedgerStore source = await OpenAsync(from, isTarget: false, cancel);
         LedgerCopy.ThrowIfEmpty(source);
         using ILedgerStore target = await OpenAsync(to, isTarget: true, cancel);
+        BankPolicy policy = StoredPolicy.Parse(source.ReadPolicy());
+        if (policy.IsRetired || (!PostgresAddress.IsMeant(from) && OriginMark.IsCopy(new(Path.GetFullPath(from)))))
+        {
+            // The target inherits this, and so waits for the operator as the source would have.
+            StoredPolicy.Save(source, policy.WithHold(backupMs: 0));
+        }
+
         LedgerState copy = await Task.Run(() => LedgerCopy.Run(source, target, cancel), cancel);
         StoredPolicy.Save(source, StoredPolicy.Parse(source.ReadPolicy()) with { IsRetired = true });
         source.Close();

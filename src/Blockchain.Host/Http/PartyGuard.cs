@@ -48,8 +48,8 @@ public static class PartyGuard
 
             // A stream may begin with play money, and outlast its proof.
             (string? right, string? proof) = (RightOf(context), context.Request.Headers[KeyProof.Header]);
-            long period = LocalProof.Period;
-            Lazy<PublicKey?> key = usesTls ? new(KeyOf(context)) : new(() => LocalProof.Verify(proof, period));
+            (int port, long period) = (context.Connection.LocalPort, LocalProof.Period);
+            Lazy<PublicKey?> key = usesTls ? new(KeyOf(context)) : new(() => LocalProof.Verify(proof, port, period));
             if (!await IsPartyAsync() && FaultOfStranger() is { } fault)
             {
                 await fault.ExecuteAsync(context);

@@ -20,7 +20,7 @@ public sealed class RestorePageTests(Chromium browser)
 
         await OpenAsync(bob, "bob");
         await ExpectOutageAsync(bob, "The bank is being restored.", "bank-restoring");
-        await club.RunAsync("admin", "release");
+        await club.RunAsync("admin", "release", "--yes");
         await club.RunAsync("admin", "deposit", "maria", "10", "--key", "first");
         await bob.SeeAsync("Up to date.");
         await OpenAsync(maria, "maria");

@@ -72,7 +72,7 @@ public sealed class SuccessorTests(Chromium browser)
         Directory.Delete(club.Office.Sub("bank"), recursive: true);
         await club.RunAsync("restore", club.Office.Sub("backup"));
         await club.StartBankAsync();
-        await club.RunAsync("admin", "release");
+        await club.RunAsync("admin", "release", "--yes");
         await club.ActAsAsync("club", "t cy 1");
         await maria.PressAsync("Open maria");
         await maria.OnAsync("ALARM: the records disagree");

@@ -56,7 +56,7 @@ public sealed class ForkDrillTests : IAsyncLifetime
         ProcessRunner[] present = [Follow("alice"), Follow("bob")];
         await RestoreAsync();
         await UntilAsync(status => status is { State: BankStates.Awaiting, Awaited: ["carol"] });
-        (await OfficeAsync(Guide("admin release"))).Errors.Should().Contain("can cause a fork");
+        (await OfficeAsync([.. Guide("admin release"), "--yes"])).Errors.Should().Contain("can cause a fork");
         await ClientAsync("erin", "t bob 4 kept");
         await Task.WhenAll(present.Select(StopAsync));
 
@@ -136,7 +136,7 @@ public sealed class ForkDrillTests : IAsyncLifetime
         await SyncAsync("bob");
         await KillBankAsync();
         await RestoreAsync();
-        await OfficeAsync("admin", "release");
+        await OfficeAsync("admin", "release", "--yes");
         await ClientAsync("alice", "t bob 1");
         await ReturnWithForkAsync("bob");
     }

@@ -8,7 +8,7 @@ internal static class RestoreOperator
     public static async Task ReleaseAsync(TempFolder data)
     {
         await Conditions.UntilAsync(HaveAllReportedAsync, "every account has reported", ProcessRunner.Patience);
-        RunResult released = await ProcessRunner.RunAsync(data, "admin", "release");
+        RunResult released = await ProcessRunner.RunAsync(data, "admin", "release", "--yes");
         released.ExitCode.Should().Be(0, $"{released}");
 
         async Task<bool> HaveAllReportedAsync() =>

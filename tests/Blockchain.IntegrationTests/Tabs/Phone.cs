@@ -86,7 +86,7 @@ internal sealed class Phone(Chromium browser) : PageDriver, IAsyncDisposable
     /// client can prove a fork, or give a restored bank a new account.</summary>
     public async Task AwaitCheckpointAsync(WebBank bank, long? index = null)
     {
-        using IBankApi api = Rest.Bank(new Uri(bank.Address));
+        using IBankApi api = Rest.Bank(new Uri(File.ReadAllText(bank.Office.Sub("bank", "invitation"))));
         long last = index ?? (await api.GetLedgerAsync(0, 1, default)).Count - 1;
         await Conditions.UntilAsync(IsStoredAsync, "the checkpoint is stored", ProcessRunner.Patience);
 

@@ -14,7 +14,7 @@ public sealed class TabAccountTests(Chromium browser)
     [TabFact]
     public async Task A_member_claims_pays_replaces_the_key_and_moves_to_the_program_and_back()
     {
-        await using WebBank bank = await WebBank.CreateAsync("--tls");
+        await using WebBank bank = await WebBank.CreateAsync("--tls", WebBank.RealBooks);
         await using Phone maria = new(browser);
         await maria.OpenAsync(await ImportMariaAsync(bank));
         await maria.SeeAsync("42.50");
@@ -55,7 +55,7 @@ public sealed class TabAccountTests(Chromium browser)
     [TabFact]
     public async Task A_used_personal_link_does_not_keep_reopening_its_account()
     {
-        await using WebBank bank = await WebBank.CreateAsync();
+        await using WebBank bank = await WebBank.CreateAsync(WebBank.RealBooks);
         string link = await ImportMariaAsync(bank);
         await using Phone maria = new(browser);
         await maria.OpenAsync(link);
@@ -72,7 +72,7 @@ public sealed class TabAccountTests(Chromium browser)
     [TabFact]
     public async Task A_member_claims_on_a_successor_ledger_and_keeps_the_old_chain()
     {
-        await using WebBank bank = await WebBank.CreateAsync("--tls");
+        await using WebBank bank = await WebBank.CreateAsync("--tls", WebBank.RealBooks);
         await using Phone maria = new(browser);
         await maria.JoinAsync(bank, "maria");
         await maria.PayAliceAsync("seeds");
@@ -100,7 +100,7 @@ public sealed class TabAccountTests(Chromium browser)
     [TabFact]
     public async Task A_tab_of_a_replaced_ledger_does_not_promise_its_pending_payment()
     {
-        await using WebBank bank = await WebBank.CreateAsync("--tls");
+        await using WebBank bank = await WebBank.CreateAsync("--tls", WebBank.RealBooks);
         await using Phone maria = new(browser);
         await maria.JoinAsync(bank, "maria");
         await maria.PayAliceAsync("seeds");
@@ -125,7 +125,7 @@ public sealed class TabAccountTests(Chromium browser)
     [TabFact]
     public async Task A_claim_shows_its_progress_through_a_long_ledger()
     {
-        await using WebBank bank = await WebBank.CreateAsync();
+        await using WebBank bank = await WebBank.CreateAsync(WebBank.RealBooks);
         string link = await ImportMariaAsync(bank);
         await bank.AsAliceAsync(string.Join(';', Enumerable.Repeat("t maria 0.01 --wait", 250)));
         await using Phone maria = new(browser);
@@ -145,7 +145,7 @@ public sealed class TabAccountTests(Chromium browser)
     [TabFact]
     public async Task A_claim_verifies_the_chain_once()
     {
-        await using WebBank bank = await WebBank.CreateAsync();
+        await using WebBank bank = await WebBank.CreateAsync(WebBank.RealBooks);
         string link = await ImportMariaAsync(bank);
         await bank.AsAliceAsync(string.Join(';', Enumerable.Repeat("t maria 0.01 --wait", 120)));
         await using Phone maria = new(browser);
@@ -200,7 +200,7 @@ public sealed class TabAccountTests(Chromium browser)
     [TabFact]
     public async Task Of_two_accounts_in_one_browser_the_last_one_used_opens()
     {
-        await using WebBank bank = await WebBank.CreateAsync();
+        await using WebBank bank = await WebBank.CreateAsync(WebBank.RealBooks);
         await using Phone phone = new(browser);
         await phone.JoinAsync(bank, "bob");
         await phone.OpenAsync(await ImportMariaAsync(bank));
@@ -235,7 +235,7 @@ public sealed class TabAccountTests(Chromium browser)
     [TabFact]
     public async Task A_new_key_is_kept_when_the_bank_accepted_it_but_the_tab_gets_a_refusal()
     {
-        await using WebBank bank = await WebBank.CreateAsync();
+        await using WebBank bank = await WebBank.CreateAsync(WebBank.RealBooks);
         await using Phone bob = new(browser);
         await bob.JoinAsync(bank, "bob");
         await bob.GoAsync("Settings", "Settings");

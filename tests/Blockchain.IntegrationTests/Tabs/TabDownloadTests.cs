@@ -214,7 +214,9 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
         _network.PlannedFaults.Should().BePositive("the small assemblies come in one bundle");
         WasmFiles("").MaxBy(file => file.Length)!.Name.Should().NotStartWith("bundle.", "a cut file starts over");
         _network.TakeBytes().Should().BeGreaterThan(3_000_000);
-        await _bank.StartSuccessorAsync();
+        await _bank.StopAsync();
+        Directory.Delete(_bank.Office.Sub("bank"), recursive: true);
+        await _bank.StartAsync();
 
         await _phone.OpenAsync((await _bank.RunAsync("invite", "--web")).Trim());
 

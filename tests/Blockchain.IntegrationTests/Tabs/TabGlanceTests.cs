@@ -21,7 +21,7 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        _bank = await WebBank.CreateAsync();
+        _bank = await WebBank.CreateAsync(WebBank.RealBooks);
         await _bob.JoinAsync(_bank, "bob");
         await _bob.PayAliceAsync(Memo);
         await Conditions.UntilAsync(

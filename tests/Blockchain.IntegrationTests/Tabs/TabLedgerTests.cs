@@ -93,7 +93,7 @@ public sealed class TabLedgerTests(Chromium browser)
             async () => (await bank.RunAsync("export", bank.Address)).Contains("only in the tab"),
             "the bank has the payment", ProcessRunner.Patience);
 
-        await bank.RunAsync("admin", "release");
+        await bank.RunAsync("admin", "release", "--yes");
         (await bank.AsAliceAsync("balance")).Should().Contain("11.00");
         await bob.PayAliceAsync("afterward");
         (await bank.MemosAsync()).Should().Equal("only in the tab", "afterward");
@@ -110,7 +110,7 @@ public sealed class TabLedgerTests(Chromium browser)
         await bob.AwaitCheckpointAsync(bank);
         await bob.QuitAsync();
         await bank.RestoreAsync();
-        await bank.RunAsync("admin", "release");
+        await bank.RunAsync("admin", "release", "--yes");
         await bank.AsAliceAsync("t bob 5 rewritten");
 
         await bob.OpenAsync(bank.Link);

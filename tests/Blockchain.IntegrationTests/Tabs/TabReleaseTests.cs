@@ -49,7 +49,7 @@ public sealed class TabReleaseTests(Chromium browser)
     public async Task The_storage_of_0_6_0_opens_whole_and_pays_its_pending_payment_once()
     {
         Release release = new("0.6.0");
-        await using WebBank bank = new([]);
+        await using WebBank bank = new([WebBank.RealBooks]);
         release.Unpack("tab.tar.gz", bank.Office.Path);
         await bank.StartAsync();
         string site = (await bank.RunAsync("invite", "--web")).Split('#')[0];
@@ -79,7 +79,7 @@ public sealed class TabReleaseTests(Chromium browser)
     public async Task The_storage_of_0_10_0_pays_its_pending_payment_once_without_asking()
     {
         Release release = new("0.10.0");
-        await using WebBank bank = new([]);
+        await using WebBank bank = new([WebBank.RealBooks]);
         release.Unpack("tab.tar.gz", bank.Office.Path);
         await bank.StartAsync();
         string site = (await bank.RunAsync("invite", "--web")).Split('#')[0];
@@ -105,7 +105,7 @@ public sealed class TabReleaseTests(Chromium browser)
     {
         Release release = new("0.11.0");
         JsonNode expected = release.Expected("tab-indexeddb.json");
-        await using WebBank bank = new([]);
+        await using WebBank bank = new([WebBank.RealBooks]);
         release.Unpack("tab.tar.gz", bank.Office.Path);
         await bank.StartAsync();
         string site = (await bank.RunAsync("invite", "--web")).Split('#')[0];
@@ -141,7 +141,7 @@ public sealed class TabReleaseTests(Chromium browser)
     public async Task The_storage_of_0_7_0_asks_about_its_unanswered_payment_even_without_local_storage()
     {
         Release release = new("0.7.0");
-        await using WebBank bank = new([]);
+        await using WebBank bank = new([WebBank.RealBooks]);
         release.Unpack("class.tar.gz", bank.Office.Path);
         Directory.Move(bank.Office.Sub("ui", "bank"), bank.Office.Sub("bank"));
         await bank.StartAsync();
@@ -177,7 +177,7 @@ public sealed class TabReleaseTests(Chromium browser)
     private async Task ShouldReplaceSnapshotAsync(Release release, string bankArchive, string memo)
     {
         JsonNode expected = release.Expected("tab-indexeddb.json");
-        await using WebBank bank = new([]);
+        await using WebBank bank = new([WebBank.RealBooks]);
         release.Unpack(bankArchive, bank.Office.Path);
         await bank.StartAsync();
         string site = (await bank.RunAsync("invite", "--web")).Split('#')[0];

@@ -8,6 +8,9 @@ namespace Blockchain.IntegrationTests.Tabs;
 /// classroom: over plain HTTP, on a host that is not a secure context.</summary>
 internal sealed class WebBank : IAsyncDisposable
 {
+    /// <summary>In place of an option: tabs use 127.0.0.1, where real books need no HTTPS.</summary>
+    public const string RealBooks = "real books";
+
     private readonly int _port = Ports.Free();
     private readonly string[] _options;
     private readonly Dictionary<string, string> _environment = [];
@@ -17,9 +20,10 @@ internal sealed class WebBank : IAsyncDisposable
     public WebBank(string[] options)
     {
         Network = new CutProxy(new(IPAddress.Loopback, 0), new(IPAddress.Loopback, WebPort), seed: 1);
+        string host = options.Contains(RealBooks) ? "127.0.0.1" : "class.test";
         _options = options.Contains("--web-url")
             ? options
-            : [.. options, "--web-url", $"http://class.test:{Network.EndPoint.Port}"];
+            : [.. options.Where(each => each != RealBooks), "--web-url", $"http://{host}:{Network.EndPoint.Port}"];
     }
 
     public TempFolder Office { get; } = new();

@@ -61,6 +61,28 @@ public sealed class VerdictTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_copied_or_retired_bank_folder_is_not_taken_for_the_bank()
+    {
+        await _site.StopBankAsync();
+        string copy = Directory.CreateDirectory(Path.Combine(Elsewhere, "bank")).FullName;
+        Array.ForEach(
+            Directory.GetFiles(_site.Folder.Path), file => File.Copy(file, Path.Combine(copy, Path.GetFileName(file))));
+        (await RunAsync("reconcile", "bank", "20")).Should().Be(0);
+
+        (await RunInAsync(Elsewhere, "reconcile", "bank", "20")).Should().Be(3);
+        await CommandLine.RunAsync(["copy", _site.Folder.Path, _site.PathOf("target")]);
+        (await RunAsync("reconcile", "bank", "20")).Should().Be(3);
+    }
+
+    [Fact]
+    public async Task A_key_backup_vouches_for_no_bank()
+    {
+        await RunAsync("backup", _site.PathOf("key"), "--name", "alice");
+
+        (await RunInAsync(Elsewhere, "verify", await ExportAsync(), _site.PathOf("key"))).Should().Be(1);
+    }
+
+    [Fact]
     public async Task A_copy_passes_only_while_its_bank_has_no_later_entries()
     {
         await _site.BackupAsync();

@@ -78,7 +78,7 @@ public sealed class PaymentOperatorAdviceTests
         await site.LoseBankAsync();
         await site.RestoreAsync();
         await site.StartBankAsync();
-        await site.AdminAsync("release");
+        await site.AdminAsync("release", "--yes");
         await site.AdminAsync("deposit", "ann", "20", "--key", "both");
         await site.RefusalOfAsync("ann");
         (await site.AdminAsync("resolve", "--yes")).Lines.Should().ContainMatch("*Use the original idempotency keys*");

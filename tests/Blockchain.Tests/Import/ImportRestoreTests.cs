@@ -61,7 +61,7 @@ public sealed class ImportRestoreTests
         await using Site site = await Site.StartAsync();
         PersonalInvitation invitation = await LoseAClaimAsync(site);
         (await site.StatusAsync()).Awaited.Should().Contain("maria", "no account of the backup has a client");
-        await site.AdminAsync("release");
+        await site.AdminAsync("release", "--yes");
         await site.AdminAsync("deposit", "bob", "1");
 
         await FluentActions.Awaiting(() => Club.ClaimAsync(invitation, site.Data))
@@ -95,7 +95,7 @@ public sealed class ImportRestoreTests
         await site.LoseBankAsync();
         await site.RestoreAsync();
         await site.StartBankAsync();
-        await site.AdminAsync("release");
+        await site.AdminAsync("release", "--yes");
         await Site.QuitAsync(await site.MemberAsync(isRenumbered ? "dave" : "alice"));
         await site.RefusalOfAsync("maria");
         await site.AdminAsync("resolve", "--yes");

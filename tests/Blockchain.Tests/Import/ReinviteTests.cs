@@ -126,7 +126,7 @@ public sealed class ReinviteTests
         site.Store = newLedger() is { } empty ? PostgresAddress.Parse(empty) : null;
         (await site.RestoreAsync()).Unclaimed.Should().Contain("bob");
         await site.StartBankAsync();
-        await site.AdminAsync("release");
+        await site.AdminAsync("release", "--yes");
         await site.ImportAsync();
         site.InvitationOf("bob").Reveal().Should().Be(sent.Reveal());
         await ShouldBeVoidAsync(site, leaked);

@@ -114,7 +114,7 @@ public sealed class AlarmTests
     {
         await site.RestoreAsync();
         await site.StartBankAsync();
-        await site.AdminAsync("release");
+        await site.AdminAsync("release", "--yes");
         ClientHost client = await site.MemberAsync(payer);
         await SmallNetwork.PayAsync(client, payee, 1_00, "after");
         await Site.CheckpointedAsync(client);

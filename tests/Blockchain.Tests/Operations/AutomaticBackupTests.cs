@@ -76,11 +76,12 @@ public sealed class AutomaticBackupTests
         await bank.Site.StatusAsync(_ => bank.Names.Length == 2);
 
         await bank.DepositAsync();
-        long blocks = bank.Site.Bank.Blocks;
+        await bank.OpenAsync("bob");
+        await (await bank.Site.MemberAsync("alice")).Service.SubmitAsync(2, new(1), "", count: 900);
         await stop.CancelAsync();
         await serving;
 
-        (await BackedUpSite.VerifyAsync(bank.Latest)).Should().Be(blocks);
+        (await BackedUpSite.VerifyAsync(bank.Latest)).Should().Be(bank.Site.Bank.Blocks);
     }
 
     [Theory]
@@ -159,9 +160,13 @@ public sealed class AutomaticBackupTests
         await bank.Site.LoseBankAsync();
         await bank.StartBankAsync();
 
-        (await bank.CheckAsync()).Should().Match($"*{before[0]} has blocks that this bank lacks*");
+        (await bank.CheckAsync()).Should().Match($"*{before[0]} has blocks that this bank lacks*subfolder*");
 
         bank.Names.Should().Equal(before);
+        string kept = Path.Combine(Directory.CreateDirectory(Path.Combine(bank.Folder, "old")).FullName, before[0]);
+        Directory.Move(Path.Combine(bank.Folder, before[0]), kept);
+        (await bank.CheckAsync()).Should().BeNull();
+        (await BackedUpSite.VerifyAsync(bank.Latest)).Should().Be(await BackedUpSite.VerifyAsync(kept));
     }
 
     [Fact]

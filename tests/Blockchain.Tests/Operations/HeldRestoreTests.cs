@@ -1,4 +1,5 @@
 using Blockchain.Bank.Admin;
+using Blockchain.Bank.Store;
 using Blockchain.Cli;
 using Blockchain.Client;
 using Blockchain.Core.Protocol;
@@ -32,7 +33,9 @@ public sealed class HeldRestoreTests
         (await site.AdminAsync("release", "alice")).Lines.Should().ContainMatch("*only after 'release' without a name");
         (await site.AdminAsync("status")).Lines.Should().ContainMatch("state*awaiting*")
             .And.ContainMatch("*every device*");
-        await site.AdminAsync("release");
+        await site.Awaiting(each => each.AdminAsync("release")).Should().ThrowAsync<CliException>()
+            .WithMessage("nothing was released*--yes.");
+        await site.AdminAsync("release", "--yes");
 
         await SmallNetwork.PayAsync(clients[0], 1, 1_00);
         (await site.BalancesAsync()).Should().Be("bob 14.00, alice 6.00");
@@ -53,10 +56,58 @@ public sealed class HeldRestoreTests
         await Task.Delay(2 * (int)FailureDetector.ReconnectMs);
         (await site.BalancesAsync()).Should().Be("bob 10.00, alice 10.00");
 
-        await site.AdminAsync("release");
+        await site.AdminAsync("release", "--yes");
 
         await SmallNetwork.UntilAsync(alice, process => process.Phase == ClientPhase.Member);
         (await site.BalancesAsync()).Should().Be("bob 13.00, alice 7.00");
+    }
+
+    [Fact]
+    public async Task A_closing_that_is_recovered_revokes_again()
+    {
+        await using Site site = await Site.StartAsync(options => options.Deposit = Core.Ledger.Money.Zero);
+        await Site.QuitAsync(await site.MemberAsync("dave"));
+        ClientHost alice = await site.MemberAsync("alice");
+        await site.BackupAsync();
+        await site.AdminAsync("close", "dave");
+        await SmallNetwork.UntilAsync(alice, process => process.Ledger.Find(1)!.IsClosed);
+        await Site.CheckpointedAsync(alice);
+        await site.LoseBankAsync();
+
+        await StartRestoredAsync(site);
+
+        await site.StatusAsync(status => status.Accounts[0].Revoked);
+        (await site.RefusalOfAsync("dave")).Should().Be(Core.Messages.JoinRefusal.Revoked);
+    }
+
+    [Fact]
+    public async Task A_commit_renews_the_mark_so_that_a_copy_of_the_running_bank_differs()
+    {
+        await using Site site = await Site.StartAsync();
+        string copied = File.ReadAllText(site.Folder.Origin);
+        ((SqliteLedgerStore)site.Bank.Store).MarkLifetime = TimeSpan.Zero;
+
+        await site.AdminAsync("admission", "closed");
+
+        OriginMark.IsCopy(site.Folder).Should().BeFalse();
+        File.WriteAllText(site.Folder.Origin, copied);
+        OriginMark.IsCopy(site.Folder).Should().BeTrue();
+    }
+
+    [Fact]
+    public async Task The_copy_command_passes_on_that_its_source_is_an_old_copy()
+    {
+        await using Site site = await Site.StartAsync();
+        site.IsAttended = false;
+        await site.StopBankAsync();
+        Copy(site.Folder.Path, site.PathOf("old"));
+        File.Delete(site.Folder.Database);
+        File.Delete(site.Folder.Seal);
+
+        (await CommandLine.RunAsync(["copy", site.PathOf("old"), site.Folder.Path])).Should().Be(0);
+
+        await site.StartBankAsync();
+        (await site.StatusAsync()).State.Should().Be(BankStates.Awaiting);
     }
 
     [Fact]
@@ -98,7 +149,7 @@ public sealed class HeldRestoreTests
         BankStatusDto status = await site.StatusAsync();
         (status.State, status.Restore?.BackupTime?[..4]).Should().Be((BankStates.Awaiting, $"{DateTime.UtcNow.Year}"));
         Pin.RightOf(site.Invitation!).Should().NotBe(leaked);
-        await site.AdminAsync("release");
+        await site.AdminAsync("release", "--yes");
         await site.MemberAsync("alice");
         await site.StopBankAsync();
         await site.StartBankAsync();

@@ -73,7 +73,7 @@ public sealed class KeyRestoreTests
 
         PublicKey next = Interrupt(site, "alice");
         await RestoreAsync(site);
-        await site.AdminAsync("release");
+        await site.AdminAsync("release", "--yes");
         await site.AdminAsync("deposit", "alice", "1");
 
         await site.MemberAsync("alice");

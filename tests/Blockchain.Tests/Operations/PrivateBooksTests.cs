@@ -70,12 +70,13 @@ public sealed class PrivateBooksTests : IAsyncLifetime
         await _site.AdminAsync("close", "bob");
         using KeyPair alice = ClientFolder.ReadKeysOf(_site.PathOf("clients/alice")), unknown = KeyPair.Create();
         using KeyPair bob = ClientFolder.ReadKeysOf(_site.PathOf("clients/bob"));
-        long now = LocalProof.Period;
+        (int port, long now) = (_site.Bank.Address.Port, LocalProof.Period);
         string[] proofs =
         [
-            LocalProof.Sign(alice, now - 2), LocalProof.Sign(unknown, now), LocalProof.Sign(bob, now),
-            LocalProof.Sign(unknown, now).Replace($"{unknown.PublicKey}", $"{alice.PublicKey}"), "x.y.z",
-            LocalProof.Sign(alice, now),
+            LocalProof.Sign(alice, port, now - 2), LocalProof.Sign(alice, _alice.Address.Port, now),
+            LocalProof.Sign(unknown, port, now), LocalProof.Sign(bob, port, now), "x.y.z",
+            LocalProof.Sign(unknown, port, now).Replace($"{unknown.PublicKey}", $"{alice.PublicKey}"),
+            LocalProof.Sign(alice, port, now),
         ];
 
         foreach (string proof in proofs)
@@ -85,6 +86,33 @@ public sealed class PrivateBooksTests : IAsyncLifetime
             (await StatusesAsync(new Uri(_site.Bank.Address, "/accounts"))).Should()
                 .Equal(proof == proofs[^1] ? HttpStatusCode.OK : HttpStatusCode.Forbidden);
         }
+    }
+
+    [Fact]
+    public async Task A_closed_account_does_not_get_the_new_invitation_from_the_data_folder()
+    {
+        await DepositAsync();
+        await Site.QuitAsync(await _site.MemberAsync("bob"));
+        await _site.AdminAsync("close", "bob");
+
+        (await _site.RefusalOfAsync("bob")).Should().Be(JoinRefusal.Revoked);
+
+        File.ReadAllText(_site.PathOf("clients/bob/identity.json")).Should()
+            .NotContain(_site.CurrentInvitation!.Fragment);
+    }
+
+    [Fact]
+    public async Task The_banks_key_reads_only_without_TLS()
+    {
+        await DepositAsync();
+        using KeyPair key = KeyPair.Load(File.ReadAllText(_site.Folder.Key));
+        (await Rest.Bank(_site.Bank.Address, key).GetAccountsAsync(default)).Should().ContainSingle();
+        await _site.StopBankAsync();
+
+        await _site.StartBankAsync();
+
+        await Rest.Bank(_site.Bank.Address.To(key.PublicKey), key).Awaiting(bank => bank.GetAccountsAsync(default))
+            .Should().ThrowAsync<ApiException>().WithMessage("*requires an account*");
     }
 
     [Fact]

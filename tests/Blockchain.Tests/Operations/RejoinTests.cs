@@ -79,7 +79,7 @@ public sealed class RejoinTests
         await site.LoseBankAsync();
         await site.RestoreAsync();
         await site.StartBankAsync();
-        await site.AdminAsync("release");
+        await site.AdminAsync("release", "--yes");
         await site.AdminAsync("deposit", "alice", "5", "--key", "repeated");
         await FluentActions.Awaiting(() => RejoinAsync(site, "alice")).Should().ThrowAsync<CliException>();
 
@@ -130,7 +130,7 @@ public sealed class RejoinTests
         await site.StartBankAsync();
 
         await ExpectRefusalAsync(site, "alice", "*being restored*");
-        await site.AdminAsync("release");
+        await site.AdminAsync("release", "--yes");
         await ExpectRefusalAsync(site, "alice", "*has not diverged*");
     }
 
@@ -151,7 +151,7 @@ public sealed class RejoinTests
         await Site.QuitAsync(alice);
         await site.RestoreAsync();
         await site.StartBankAsync();
-        await site.AdminAsync("release");
+        await site.AdminAsync("release", "--yes");
         ClientHost dave = await site.MemberAsync("dave");
         await SmallNetwork.PayAsync(dave, 1, 1_00);
         await Site.QuitAsync(dave);

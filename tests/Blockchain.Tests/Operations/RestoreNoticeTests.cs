@@ -23,7 +23,7 @@ public sealed class RestoreNoticeTests
         Task<Rejection?> ready = wait.ReadyAsync(Needs.Membership, default);
 
         (await notice.Task.WaitAsync(SmallNetwork.Patience)).Should().Contain("Keep this program open");
-        await site.AdminAsync("release");
+        await site.AdminAsync("release", "--yes");
         (await ready).Should().BeNull();
     }
 }

@@ -145,7 +145,7 @@ public sealed class RestoreTests
         await site.StartBankAsync();
 
         await site.StatusAsync(status => status.Awaited is ["carol"]);
-        ((ReleaseDto)(await site.AdminAsync("release")).Json).Skipped.Should().Equal("carol");
+        ((ReleaseDto)(await site.AdminAsync("release", "--yes")).Json).Skipped.Should().Equal("carol");
         await SmallNetwork.PayAsync(alice, 2, 1_00);
         (await site.BalancesAsync()).Should().Be("alice 5.00, carol 15.00");
     }

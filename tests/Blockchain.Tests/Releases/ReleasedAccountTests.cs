@@ -61,7 +61,7 @@ public sealed class ReleasedAccountTests : IAsyncLifetime
 
         await _site.RestoreAsync();
         await _site.StartBankAsync();
-        await _site.AdminAsync("release");
+        await _site.AdminAsync("release", "--yes");
         await SmallNetwork.PayAsync(await _site.MemberAsync("alice"), 2, 10);
 
         _site.Bank.Service.Policy.Revoked.Should().Equal("erin");

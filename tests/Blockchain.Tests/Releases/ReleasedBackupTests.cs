@@ -24,7 +24,7 @@ public sealed class ReleasedBackupTests
         await site.RestoreAsync();
         ClientBackup.Restore(site.PathOf("saved"), site.Data, "alice");
         await site.StartBankAsync();
-        await site.AdminAsync("release");
+        await site.AdminAsync("release", "--yes");
         ClientHost alice = await site.MemberAsync("alice");
         await SmallNetwork.PayAsync(alice, 2, 10);
 

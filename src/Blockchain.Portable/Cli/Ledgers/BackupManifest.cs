@@ -28,7 +28,8 @@ internal sealed record BackupManifest(
             ? VersionedJson.Parse(File.ReadAllText(file), ManifestJson.Default.BackupManifest, Format, file)
             : throw new CliException(ExitCode.Failed, File.Exists(Path.Combine(folder, ClaimName))
                 ? $"{folder} is an incomplete backup: it was interrupted, or is still being written. Use another one."
-                : $"{folder} has no {FileName}. Name a folder that 'blockchain backup' completed.");
+                : $"{folder} has no {FileName}. Name a folder that 'blockchain backup' completed, or latest in the "
+                    + "folder of 'bank --backup'.");
     }
 
     /// <summary>Durably writes the manifest for these files.</summary>

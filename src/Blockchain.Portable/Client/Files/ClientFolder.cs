@@ -328,7 +328,9 @@ public sealed class ClientFolder : IDisposable
         HasNextKeys = System.IO.File.Exists(File(NextKeyName));
         Identity = stored ?? new ClientIdentity(name, ClientIdentity.UsualBank, 0, null, null);
         Identity = IsNew ? Identity with { NamedKey = Keys.PublicKey } : Identity;
-        Identity = Identity.At(bank is null ? null : new Uri(bank), dataDirectory);
+
+        // An account needs no invitation, and one that is closed must not get the new one.
+        Identity = Identity.At(bank is null ? null : new Uri(bank), Identity.Id > 0 ? null : dataDirectory);
         _savedIdentity = stored;
 
         // An account keeps its saved address until the bank at the new one has accepted it.

@@ -48,10 +48,11 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
 
     /// <summary>The same, with the <see cref="LocalInvitation"/> unless the address has one.</summary>
     /// <param name="bank">Null for the address that the client knows.</param>
-    internal ClientIdentity At(Uri? bank, string dataDirectory)
+    /// <param name="dataDirectory">Null to look for no invitation.</param>
+    internal ClientIdentity At(Uri? bank, string? dataDirectory)
     {
         ClientIdentity moved = bank is null ? this : At(bank);
-        return bank is { Fragment: not "" }
+        return dataDirectory is null || bank is { Fragment: not "" }
             ? moved
             : moved with { Bank = LocalInvitation.Complete(new Uri(moved.Bank), dataDirectory).OriginalString };
     }

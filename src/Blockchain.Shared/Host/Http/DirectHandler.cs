@@ -36,10 +36,10 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
 
         if (self is not null && address is { Scheme: "http" or "ws", IsLoopback: true })
         {
-            long period = LocalProof.Period;
-            Proof proof = _proof = _proof is { } last && last.Period == period
+            (int port, long period) = (request.RequestUri!.Port, LocalProof.Period);
+            Proof proof = _proof = _proof is { } last && (last.Port, last.Period) == (port, period)
                 ? last
-                : new Proof(period, LocalProof.Sign(self, period));
+                : new Proof(port, period, LocalProof.Sign(self, port, period));
             request.Headers.Remove(KeyProof.Header);
             request.Headers.Add(KeyProof.Header, proof.Header);
         }
@@ -174,7 +174,7 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
         };
     }
 
-    private sealed record Proof(long Period, string Header);
+    private sealed record Proof(int Port, long Period, string Header);
 
     private sealed class OwnKeyException(Exception cause) : AuthenticationException(cause.Message, cause);
 

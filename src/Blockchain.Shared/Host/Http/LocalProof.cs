@@ -1,25 +1,28 @@
+using System.Text;
 using Blockchain.Core.Bytes;
 using Blockchain.Host.Keys;
 
 namespace Blockchain.Host.Http;
 
 /// <summary>Takes the place of a client certificate on loopback without TLS. Caller and server share a clock there, so
-/// the caller signs the time and needs no challenge.</summary>
+/// the caller signs the time and needs no challenge. It also signs the port, so that a program that listens on
+/// another one cannot pass the proof on.</summary>
 internal static class LocalProof
 {
     /// <summary>A proof is accepted in its own period and in the next.</summary>
     public static long Period => TimeProvider.System.GetUtcNow().UtcTicks / TimeSpan.TicksPerMinute;
 
     // The empty pin, which no bank has, keeps a web listener from accepting it.
-    public static string Sign(KeyPair keys, long period) => $"{KeyProof.Sign(Hash.Empty, ChallengeOf(period), keys)}";
+    public static string Sign(KeyPair keys, int port, long period) =>
+        $"{KeyProof.Sign(Hash.Empty, ChallengeOf(port, period), keys)}";
 
     /// <returns>The key that a header proves; null for none.</returns>
-    public static PublicKey? Verify(string? header, long period) =>
+    public static PublicKey? Verify(string? header, int port, long period) =>
         header is not null && KeyProof.Read(header) is { } proof
-        && (proof.Challenge == ChallengeOf(period) || proof.Challenge == ChallengeOf(period - 1))
+        && (proof.Challenge == ChallengeOf(port, period) || proof.Challenge == ChallengeOf(port, period - 1))
         && proof.IsSignedFor(Hash.Empty)
             ? proof.Key
             : null;
 
-    private static Hash ChallengeOf(long period) => Hash.Of(BitConverter.GetBytes(period));
+    private static Hash ChallengeOf(int port, long period) => Hash.Of(Encoding.ASCII.GetBytes($"{port} {period}"));
 }
