@@ -14,6 +14,7 @@ namespace Blockchain.Bank.Store;
 /// </summary>
 public sealed class Invitation(LedgerFolder folder)
 {
+    private readonly Lock _revoking = new();
     private volatile bool _isUnreadable;
 
     /// <summary>Called with the cause when the file stops being readable.</summary>
@@ -87,9 +88,12 @@ public sealed class Invitation(LedgerFolder folder)
     /// <exception cref="StoreFaultException">The file cannot be read or written.</exception>
     internal void SkipRevoked(IReadOnlyList<string> revoked, KeyPair bank)
     {
-        while (Find() is { } line && revoked.Contains(FingerprintOf(line)))
+        lock (_revoking)
         {
-            Write(Pin.Attach(line, Pin.Of(bank.PublicKey), Pin.NextRight(bank, Pin.RightOf(line)!)));
+            while (Find() is { } line && revoked.Contains(FingerprintOf(line)))
+            {
+                Write(Pin.Attach(line, Pin.Of(bank.PublicKey), Pin.NextRight(bank, Pin.RightOf(line)!)));
+            }
         }
     }
 

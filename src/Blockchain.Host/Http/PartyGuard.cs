@@ -47,7 +47,7 @@ public static class PartyGuard
             }
 
             // A stream may begin with play money, and outlast its proof.
-            (string? right, string? proof) = (RightOf(context), context.Request.Headers[KeyProof.Header]);
+            (string? right, string? proof) = (RightOf(context), context.Request.Headers[LocalProof.Header]);
             (int port, long period) = (context.Connection.LocalPort, LocalProof.Period);
             Lazy<PublicKey?> key = usesTls ? new(KeyOf(context)) : new(() => LocalProof.Verify(proof, port, period));
             if (!await IsPartyAsync() && FaultOfStranger() is { } fault)

@@ -27,8 +27,7 @@ public sealed class AuthorityTests
         await ExpectAsync(office, 0, "may join again", "admin", "resume", "ann");
 
         await ExpectAsync(home, 0, "7.00 -> 0.00", "client", "--name", "ann", "-c", "withdraw 7 farewell");
-        await ExpectAsync(office, 0, "closed", "admin", "close", "ann");
-        await ExpectAsync(office, 0, "general invitation is replaced", "admin", "revoke", "ann");
+        await ExpectAsync(office, 0, "general invitation is replaced", "admin", "close", "ann");
         await ExpectAsync(home, 1, "has revoked its access", "client", "--name", "ann", "-c", "balance all");
         await ExpectAsync(home, 0, "farewell", "statement", "ann", "ann");
         await bank.StopAsync();

@@ -171,7 +171,7 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
     }
 
     [UnixFact]
-    public async Task Reconcile_names_the_fork_that_a_copy_without_the_restored_option_causes()
+    public async Task Reconcile_names_the_fork_that_a_hasty_release_causes()
     {
         await RunAsync(Balance);
         (await RunAsync("reconcile alice 510")).Should().NotContain("fork");
@@ -179,6 +179,7 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
         Directory.Delete(_data.Sub("bank"), recursive: true);
         Directory.Move(_data.Sub("monday"), _data.Sub("bank"));
         await StartAsync();
+        await RunAsync("admin release --yes");
         await RunAsync("admin deposit alice 1");
         await RunAsync(Balance, exit: 4);
 

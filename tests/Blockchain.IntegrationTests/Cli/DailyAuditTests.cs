@@ -97,7 +97,7 @@ public sealed class DailyAuditTests : IDisposable
         return bank;
     }
 
-    private Task<ProcessRunner> RollBackAsync(params string[] options)
+    private async Task<ProcessRunner> RollBackAsync(params string[] options)
     {
         Directory.Delete(_office.Sub("bank"), recursive: true);
         Directory.CreateDirectory(_office.Sub("bank"));
@@ -106,7 +106,9 @@ public sealed class DailyAuditTests : IDisposable
             File.Copy(_office.Sub("old", name), _office.Sub("bank", name));
         }
 
-        return StartBankAsync(options);
+        ProcessRunner bank = await StartBankAsync(options);
+        await File.WriteAllTextAsync(_auditor.Sub("bank-address"), Invitation);
+        return bank;
     }
 
     private async Task<string> RunAsync(params string[] words)

@@ -88,6 +88,7 @@ public sealed class InvitationTests : IAsyncLifetime
             new UiOptions { Bank = _bank.Invitation!, Listen = new(System.Net.IPAddress.Loopback, 0) }, null, default);
         using HttpClient http = new();
 
-        (await http.GetStringAsync(new Uri(pages.Address, "/api/ledger"))).Should().Contain("\"holder\":0");
+        (await http.GetStringAsync(new Uri(pages.Address, $"/api/ledger?{pages.Address.Fragment[1..]}")))
+            .Should().Contain("\"holder\":0");
     }
 }

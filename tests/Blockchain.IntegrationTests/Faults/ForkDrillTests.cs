@@ -153,6 +153,7 @@ public sealed class ForkDrillTests : IAsyncLifetime
         // Members who join after the first deposit pay from their opening balance.
         _started.Add(_bank = ProcessRunner.Start(_office, [.. Guide("bank"), "--deposit", "10", .. Store]));
         await _bank.WaitForOutputAsync("blockchain invite");
+        _invitation = File.ReadAllText(_office.Sub("bank", "invitation")).Trim();
     }
 
     private Task<RunResult> KillBankAsync()

@@ -39,6 +39,15 @@ public sealed class PromotionTests : IAsyncLifetime
     }
 
     [PostgresFact]
+    public async Task A_standby_refuses_asynchronous_replicas_unless_the_operator_accepts_them()
+    {
+        await StartAsync(isSynchronous: false);
+
+        $"{await ProcessRunner.RunAsync(_office, "bank", "--listen", "127.0.0.1:0", "--store", Store)}".Should()
+            .Match("exit 1*could lose settled transfers*--allow-async-replicas*");
+    }
+
+    [PostgresFact]
     public async Task A_payment_that_both_banks_have_seen_survives_a_lagging_promotion()
     {
         await StartAsync(isSynchronous: false);
@@ -202,7 +211,8 @@ public sealed class PromotionTests : IAsyncLifetime
 
     private async Task StartBankAsync(int port, string sign)
     {
-        _banks.Add(Keep(ProcessRunner.Start(_office, "bank", "--listen", $"127.0.0.1:{port}", "--store", Store)));
+        _banks.Add(Keep(ProcessRunner.Start(
+            _office, "bank", "--listen", $"127.0.0.1:{port}", "--store", Store, "--allow-async-replicas")));
         await _banks[^1].WaitForOutputAsync(sign);
     }
 

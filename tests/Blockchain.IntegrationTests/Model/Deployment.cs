@@ -79,7 +79,7 @@ internal sealed class Deployment : IAsyncDisposable
     {
         long count = await CountBlocksAsync();
         await Conditions.UntilAsync(
-            async () => JsonNode.Parse(await _http.GetStringAsync($"{UrlOf(name)}/chain?from={count - 1}&limit=1"))!
+            async () => (await _http.ReadAsync(Data, $"{UrlOf(name)}/chain?from={count - 1}&limit=1"))
                 ["blocks"] is JsonArray and [{ } last] && (bool)last["settled"]!,
             $"{name} has {count} blocks", ProcessRunner.Patience);
     }
@@ -121,6 +121,5 @@ internal sealed class Deployment : IAsyncDisposable
         Data.Dispose();
     }
 
-    public async Task<JsonNode> GetAsync(string route) =>
-        JsonNode.Parse(await _http.GetStringAsync(UrlOf(Bank) + route))!;
+    public Task<JsonNode> GetAsync(string route) => _http.ReadAsync(Data, UrlOf(Bank) + route);
 }

@@ -100,8 +100,8 @@ internal sealed class MandateSteps(Random random, Books books, Deployment deploy
     {
         string[] names = await SetGuardiansAsync(owner);
         using TempFolder laptop = new();
-        RunResult asked = await InProcess.RunAsync(
-            laptop, "client", "recover", "--name", owner, "--bank", deployment.UrlOf(Deployment.Bank));
+        string invitation = File.ReadAllText(deployment.Data.Sub("bank", "invitation")).Trim();
+        RunResult asked = await InProcess.RunAsync(laptop, "client", "recover", "--name", owner, "--bank", invitation);
         string publicKey = Regex.Match(asked.Output, "04[0-9a-f]{128}").Value;
         publicKey.Should().NotBeEmpty("{0}", asked);
 

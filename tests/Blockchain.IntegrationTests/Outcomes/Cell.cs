@@ -74,7 +74,8 @@ internal sealed class Cell(Ledgers ledgers, Row row) : IAsyncDisposable
 
         Redirect();
         RunResult run = await RunAsync(command
-            .Replace("$id", Id).Replace("$value", Value).Replace("$url", Url).Replace("$host", new Uri(Url).Authority));
+            .Replace("$id", Id).Replace("$value", Value).Replace("$host", new Uri(Url).Authority)
+            .Replace("$url", Url + BankToken.FragmentOf(Server.Data)));
         JsonNode problem = CommandText.LastObject(fault == Fault.FullOutput ? run.Errors : run.Output);
         return new((string?)problem["outcome"], (string?)problem["txid"], run);
     }

@@ -4,6 +4,7 @@ using Blockchain.Host.Keys;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Payments;
 using Blockchain.Records;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Blockchain.IntegrationTests.Outcomes;
@@ -84,7 +85,7 @@ internal static class OutcomeTable
         },
         Admin("limit $id 7") with { IsSet = AccountHas("creditLimit", "7.00") },
         Admin("close $id", Prompt + "collect $id 9") with { IsSet = AccountHas("closed", "true") },
-        Admin("revoke $id", Prompt + "collect $id 9", "admin close $id") with { IsSet = AccountHas("revoked", "true") },
+        Admin("revoke $id") with { Prepare = CloseWithoutRevokingAsync, IsSet = AccountHas("revoked", "true") },
         Admin("suspend $id") with { IsSet = AccountHas("suspended", "true") },
         Admin("resume $id", "admin suspend $id") with { IsSet = AccountHas("suspended", "false") },
         Admin("reinvite $id") with
@@ -246,6 +247,24 @@ internal static class OutcomeTable
     {
         await InviteAsync(cell);
         await cell.Data.RunAsync("client --claim ~/invitation --yes -c help");
+    }
+
+    // As releases before 0.12.0 did.
+    private static async Task CloseWithoutRevokingAsync(Cell cell)
+    {
+        await using Server old = new();
+        await old.StartAsync("bank --deposit 0");
+        await old.RunAsync($"client --name {cell.Id} --bank {old.Url} -c balance");
+        await old.RunAsync($"admin close {cell.Id}");
+        await old.StopAsync();
+        using (SqliteConnection database = new($"Data Source={old.Data.Sub("bank", "ledger.db")};Pooling=false"))
+        {
+            await database.OpenAsync();
+            await new SqliteCommand("DELETE FROM meta WHERE name = 'policy'", database).ExecuteNonQueryAsync();
+        }
+
+        File.Delete(old.Data.Sub("bank", "ledger.seal"));
+        await cell.UseOwnBank().StartCopyAsync(old);
     }
 
     // A client that is interrupted may hold the lock, which would delay the cells at the shared bank.

@@ -60,7 +60,7 @@ internal sealed class Server : IAsyncDisposable
 
     public Task<JsonNode> RunAsync(string command) => Data.RunAsync(command);
 
-    public async Task<JsonNode> GetAsync(string route) => JsonNode.Parse(await Http.GetStringAsync(Url + route))!;
+    public Task<JsonNode> GetAsync(string route) => Http.ReadAsync(Data, Url + route);
 
     public async Task StopAsync()
     {

@@ -50,7 +50,7 @@ public sealed class ReleasedSuccessorTests : IDisposable
             "client", "--claim", _data.Sub("bank", "invitations", "carol.txt"), "--successor", "--yes", "--bank",
             address, "-c", "t alice 1");
 
-        using IBankApi api = Rest.Bank(new Uri(address));
+        using IBankApi api = Rest.Bank(new Uri(File.ReadAllText(_data.Sub("bank", "invitation"))));
         (await api.GetAccountsAsync(default)).Select(account => $"{account.Name} {account.Balance}").Should()
             .Equal("alice 41.63", "bob 6.37", "carol 9.00", "maria -10.00", "omar 23.00", "erin 0.00");
         JsonNode status = JsonNode.Parse((await RunAsync("admin", "status", "--json")).Output)!;

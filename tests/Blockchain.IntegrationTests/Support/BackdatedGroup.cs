@@ -20,7 +20,7 @@ internal sealed class BackdatedGroup(TempFolder data, Uri address, params string
             new BankOptions { DataDirectory = data.Path, Listen = address.Authority, ChosenDeposit = new(0) },
             time: clock);
         await _bank.StartAsync(default);
-        foreach (string name in names)
+        foreach (string name in names.Except(_bank.Service.Policy.Revoked))
         {
             ClientOptions options = new() { DataDirectory = data.Path, Name = name, Bank = address, Follow = true };
             _clients.Add(await ClientHost.StartAsync(options, null, default, clock));

@@ -82,7 +82,7 @@ public sealed class PrivateBooksTests : IAsyncLifetime
         foreach (string proof in proofs)
         {
             _stranger.DefaultRequestHeaders.Clear();
-            _stranger.DefaultRequestHeaders.Add(KeyProof.Header, proof);
+            _stranger.DefaultRequestHeaders.Add(LocalProof.Header, proof);
             (await StatusesAsync(new Uri(_site.Bank.Address, "/accounts"))).Should()
                 .Equal(proof == proofs[^1] ? HttpStatusCode.OK : HttpStatusCode.Forbidden);
         }

@@ -40,8 +40,8 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
             Proof proof = _proof = _proof is { } last && (last.Port, last.Period) == (port, period)
                 ? last
                 : new Proof(port, period, LocalProof.Sign(self, port, period));
-            request.Headers.Remove(KeyProof.Header);
-            request.Headers.Add(KeyProof.Header, proof.Header);
+            request.Headers.Remove(LocalProof.Header);
+            request.Headers.Add(LocalProof.Header, proof.Header);
         }
 
         // .NET repeats a request without content if the connection closes before the response.

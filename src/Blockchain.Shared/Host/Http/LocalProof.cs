@@ -9,6 +9,8 @@ namespace Blockchain.Host.Http;
 /// another one cannot pass the proof on.</summary>
 internal static class LocalProof
 {
+    public const string Header = "Blockchain-Local-Proof";
+
     /// <summary>A proof is accepted in its own period and in the next.</summary>
     public static long Period => TimeProvider.System.GetUtcNow().UtcTicks / TimeSpan.TicksPerMinute;
 
