@@ -89,7 +89,11 @@ internal static class AdminCommands
 
         if (status.Restore is { } restore && status.State != BankStates.Alarm)
         {
-            yield return $"restored   {RestoreCommands.Describe(restore)}";
+            foreach (string line in RestoreCommands.Describe(restore))
+            {
+                yield return line;
+            }
+
             yield return $"next       {RestoreCommands.OpenEveryDevice}";
             yield return Invocation.Here("next       'blockchain admin release' lets the bank serve.");
         }

@@ -13,6 +13,9 @@ internal sealed class BackupMonitor(LedgerState ledger, string? folder, TimeProv
     /// <summary>When the newest backup of this run was taken; null for none.</summary>
     public string? Newest { get; private set; }
 
+    /// <summary>The newest backup that the folder had at the start; null for none.</summary>
+    public EarlierBackup? Earlier { get; set; }
+
     /// <summary>Why there is no current backup; null if there is one, or if none is needed.</summary>
     public string? Warning => FindProblem() is { } problem ? $"there is no current backup: {problem}" : null;
 
@@ -39,6 +42,8 @@ internal sealed class BackupMonitor(LedgerState ledger, string? folder, TimeProv
             ? $"the next one is overdue. Check the disk of {folder}."
             : null);
     }
+
+    public sealed record EarlierBackup(string Path, long Blocks);
 
     private sealed record Report(string? Problem, long At, TimeSpan Lifetime);
 }

@@ -22,13 +22,18 @@ internal sealed class BankAdmin(
     private readonly Timekeeper _time = new(service);
 
     /// <inheritdoc/>
-    public async Task<BankStatusDto> GetStatusAsync(CancellationToken cancellationToken) =>
-        await BankStatus.CollectAsync(service, cancellationToken) with
+    public async Task<BankStatusDto> GetStatusAsync(CancellationToken cancellationToken)
+    {
+        BankStatusDto status = await BankStatus.CollectAsync(service, cancellationToken);
+        string? newer = backups?.Earlier is { } earlier && earlier.Blocks > status.Blocks ? earlier.Path : null;
+        return status with
         {
             Lost = losses is null ? [] : await losses.ListAsync(cancellationToken),
             BackupTime = backups?.Newest,
             BackupWarning = backups?.Warning,
+            Restore = status.Restore is { } restore ? restore with { NewerBackup = newer } : null,
         };
+    }
 
     /// <inheritdoc/>
     public async Task<ClearedLossesDto> ClearLossesAsync(CancellationToken cancellationToken) =>

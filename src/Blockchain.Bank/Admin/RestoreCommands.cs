@@ -37,8 +37,14 @@ internal static class RestoreCommands
         },
     ];
 
-    public static string Describe(RestoreDto restore) =>
-        $"from a backup or a copy of {restore.BackupTime ?? "an unknown date"}";
+    public static IEnumerable<string> Describe(RestoreDto restore)
+    {
+        yield return $"restored   from a backup or a copy of {restore.BackupTime ?? "an unknown date"}";
+        if (restore.NewerBackup is { } newer)
+        {
+            yield return $"warning    {newer} has more blocks. Unless you mean to give them up, restore that instead.";
+        }
+    }
 
     private static (string? Subject, bool Yes)? Parse(AdminLine line)
     {
@@ -81,7 +87,7 @@ internal static class RestoreCommands
         string[] absent = [.. status.Awaited.Union(status.MissingFrom ?? [])];
         return
         [
-            $"restored   {Describe(status.Restore!)}",
+            .. Describe(status.Restore!),
             "suspended  " + List(
                 status.Accounts.Where(each => each.Suspended).Select(each => each.Name)
                     .Concat(status.SuspendedUnknown ?? [])),
@@ -178,7 +184,8 @@ internal static class RestoreCommands
     {
         yield return $"fork {result.Fork} is resolved: the bank keeps its history";
         yield return "First repeat any lost import, with the same list: its members cannot rejoin until you do. "
-            + $"With TLS, they also need the output of '{Invocation.Command()} invite', for --bank.";
+            + $"They, and anyone whose account or key was lost, also need the output of '{Invocation.Command()} "
+            + "invite', for --bank.";
         yield return $"Tell {result.Holder}, and every other member with that history, to run "
             + "'blockchain client rejoin --name NAME' once the bank is serving.";
         yield return "Other clients that have stopped only need to be started again.";

@@ -1,4 +1,5 @@
 using Blockchain.Bank;
+using Blockchain.Bank.Admin;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Cli.Ledgers;
@@ -70,6 +71,7 @@ internal sealed class AutomaticBackup(BankHost host, BankOptions options, TimePr
         {
             if (await TakeAsync(cancel) is not { } ledger)
             {
+                host.Backups.Earlier ??= FindEarlier();
                 host.Backups.Fail(NotServing);
                 return CheckInterval;
             }
@@ -124,6 +126,11 @@ internal sealed class AutomaticBackup(BankHost host, BankOptions options, TimePr
     private async Task<LiveLedger?> TakeAsync(CancellationToken cancel) => _isStopped
         ? LiveLedger.OfStopped(host, _closedStore ??= OpenStore())
         : await LiveLedger.TakeAsync(host, cancel);
+
+    private BackupMonitor.EarlierBackup? FindEarlier() => Directory.Exists(_folder)
+        && BackupEntry.List(_folder).FirstOrDefault(each => each.End is not null) is { } newest
+            ? new(newest.Path, newest.End!.Index + 1)
+            : null;
 
     private ILedgerReader OpenStore() =>
         options.Store is { } server ? PostgresLedger.Open(server) : SqliteLedger.OpenStopped(_bank);

@@ -82,9 +82,9 @@ internal static class BackupVerbs
     private static string Unclaimed(string[]? names) => names is null ? string.Empty : string.Join(
         Environment.NewLine,
         string.Empty,
-        $"warning: in this backup, the treasurer still manages {string.Join(", ", names)}.",
-        "The bank does not wait for those that were never used. If one was claimed or first used since the backup,",
-        "start its client before the bank. Otherwise its claim may be lost, and its invitation is valid again.",
+        $"warning: in this backup, these accounts are not claimed yet: {string.Join(", ", names)}.",
+        "If one was claimed or first used since the backup, have it opened before you release the bank. Otherwise",
+        "its claim may be lost, and its invitation is valid again.",
         "Afterward, check that 'admin status' shows no claimed account as managed.");
 
     private static string Contents(BackupResult result) =>

@@ -152,7 +152,8 @@ public sealed record BankStatusDto(
 
 /// <summary>What a bank was restored from.</summary>
 /// <param name="BackupTime">The time of the backup, or of a copied ledger's last entry; null if it is unknown.</param>
-public sealed record RestoreDto(string? BackupTime);
+/// <param name="NewerBackup">An automatic backup that has more blocks than the bank; null for none.</param>
+public sealed record RestoreDto(string? BackupTime, string? NewerBackup = null);
 
 /// <summary>One account in <see cref="BankStatusDto"/>.</summary>
 /// <param name="Version">Its client's release; null if it has not connected since the bank started.</param>

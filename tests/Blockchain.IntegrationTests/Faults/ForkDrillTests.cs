@@ -72,8 +72,8 @@ public sealed class ForkDrillTests : IAsyncLifetime
 
         await ReturnWithForkAsync("dave");
         await UntilAsync(status => status.State == BankStates.Serving);
-        await RunAsync(_homes, [.. Guide("client rejoin", "carol"), "--yes"]);
-        await RunAsync(_homes, [.. Guide("client rejoin", "dave"), "--yes"]);
+        await RunAsync(_homes, [.. Guide("client rejoin", "carol"), "--yes", "--bank", _invitation]);
+        await RunAsync(_homes, [.. Guide("client rejoin", "dave"), "--yes", "--bank", _invitation]);
         await ClientAsync("dave", "t carol 0.50");
         (await ClientAsync("carol", "t alice 1; balance all")).Output.Should()
             .Match("*alice*18.00*bob*32.00*carol* 9.50*erin* 6.00*dave* 9.50*");

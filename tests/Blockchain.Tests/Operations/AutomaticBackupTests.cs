@@ -181,7 +181,9 @@ public sealed class AutomaticBackupTests
         await RestoreAsync(bank);
 
         (await bank.CheckAsync()).Should().EndWith("until the bank is serving.");
-        await bank.Site.AdminAsync("release", "--yes");
+        using StringWriter review = new();
+        await bank.Site.AdminAsync(new Blockchain.Bank.Admin.AdminConsole(review, null), "release", "--yes");
+        review.ToString().Should().Contain($"{before[^1]} has more blocks");
         await bank.ServingAsync();
         (await bank.CheckAsync()).Should().Match("*has blocks that this bank lacks*");
         await bank.OpenAsync("bob");
