@@ -72,7 +72,7 @@ internal static class BackupVerbs
         Environment.NewLine,
         [
             string.Empty,
-            "1. Start the bank. It serves nobody yet, and recovers newer entries from the members' copies.",
+            "1. Start the bank. It books nothing yet, and recovers newer entries from the members' copies.",
             $"2. {RestoreCommands.OpenEveryDevice}",
             "3. Run 'blockchain admin release'. It shows whom the bank still awaits, and asks before it serves.",
             "The general invitation has changed. See docs/restore.md for what else to repeat.",

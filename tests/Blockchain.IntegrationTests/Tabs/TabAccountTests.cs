@@ -154,8 +154,9 @@ public sealed class TabAccountTests(Chromium browser)
         IWorker worker = maria.Page.Workers.Single();
         await worker.EvaluateAsync<object>("""
             () => {
-                const post = postMessage;
+                const [post, verify] = [postMessage, crypto.subtle.verify];
                 globalThis.checked = 0;
+                crypto.subtle.verify = (...parameters) => (checked++, verify.apply(crypto.subtle, parameters));
                 globalThis.postMessage = message => (checked += message.signatures ?? 0, post(message));
             }
             """);
@@ -165,13 +166,13 @@ public sealed class TabAccountTests(Chromium browser)
         await maria.PressAsync("Go to my account");
         await maria.SeeAsync("43.70");
 
-        (await worker.EvaluateAsync<int>("checked")).Should().Be(100, "the worker counts signatures in hundreds");
+        (await worker.EvaluateAsync<int>("checked")).Should().BeInRange(120, 139, "it has 120 payments");
     }
 
     [TabFact]
     public async Task A_claim_that_finishes_at_a_later_visit_asks_the_member_to_check_its_terms()
     {
-        await using WebBank bank = await WebBank.CreateAsync();
+        await using WebBank bank = await WebBank.CreateAsync(WebBank.RealBooks);
         await using Phone maria = new(browser);
         await InterruptClaimAsync(bank, maria);
 
@@ -186,7 +187,7 @@ public sealed class TabAccountTests(Chromium browser)
     [TabFact]
     public async Task An_interrupted_claim_is_not_hidden_by_the_last_account_used()
     {
-        await using WebBank bank = await WebBank.CreateAsync();
+        await using WebBank bank = await WebBank.CreateAsync(WebBank.RealBooks);
         await using Phone phone = new(browser);
         await phone.JoinAsync(bank, "bob");
         await InterruptClaimAsync(bank, phone);

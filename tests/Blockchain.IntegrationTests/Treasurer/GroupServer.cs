@@ -40,7 +40,8 @@ internal sealed class GroupServer(TempFolder volume, int[] ports) : IAsyncDispos
             switch (words)
             {
                 case ["blockchain", .. var arguments]:
-                    RunResult result = await ProcessRunner.RunAsync(_disk, [.. arguments.Select(Adapt)]);
+                    string[] answer = arguments is ["admin", "release"] ? ["--yes"] : [];
+                    RunResult result = await ProcessRunner.RunAsync(_disk, [.. arguments.Select(Adapt), .. answer]);
                     result.ExitCode.Should().Be(0, $"{result}");
                     output = result.Output.Trim();
                     break;

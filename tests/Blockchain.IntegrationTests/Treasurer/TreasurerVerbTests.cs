@@ -1,7 +1,5 @@
 using System.Net;
-using System.Text.RegularExpressions;
 using Blockchain.IntegrationTests.Support;
-using Blockchain.Tests;
 
 namespace Blockchain.IntegrationTests.Treasurer;
 

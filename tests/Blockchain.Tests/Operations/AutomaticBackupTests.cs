@@ -1,4 +1,3 @@
-using Blockchain.Bank.Store;
 using Blockchain.Cli.Operations;
 using Blockchain.Cli.Treasurer;
 using Blockchain.Host.Http;
