@@ -162,6 +162,8 @@ internal static class ListRun
             File.Copy(path, copy);
         }
 
+        // With this mark, the bank would recognize the copy, and wait to be released.
+        File.Delete(Path.Combine(data, "bank", "origin"));
         await using ChildProcess bank = await StartBankAsync(checkout, data, cancel);
         long start = Stopwatch.GetTimestamp();
         await using ChildProcess admin =
