@@ -70,8 +70,10 @@ internal sealed class ResponseWatch : IObserver<DiagnosticListener>, IObserver<K
         CancellationToken aborted = http.RequestAborted;
         http.Response.OnCompleted(() =>
         {
-            // An aborted response is incomplete, but that is how every event stream ends.
-            if (!aborted.IsCancellationRequested || body.MediaType == "text/event-stream")
+            // An aborted response is incomplete, but that is how every event stream ends. One whose caller has left
+            // before the headers gets a status that is never sent.
+            if (!aborted.IsCancellationRequested || (body.MediaType == "text/event-stream"
+                && http.Response.StatusCode != StatusCodes.Status499ClientClosedRequest))
             {
                 SeenResponse seen = new(
                     http.Request.Method, http.Request.Path, http.Response.StatusCode, body.MediaType, body.ReadJson());

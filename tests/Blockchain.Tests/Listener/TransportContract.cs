@@ -155,8 +155,7 @@ public abstract class TransportContract : IAsyncLifetime
         }
 
         await Site.AdminAsync("resolve", "--yes");
-        using Rejoin rejoin = await Bank.RunAsync(
-            () => Rejoin.InspectAsync(Site.Data, "ann", Bank.Tls ? Site.Invitation : null, default));
+        using Rejoin rejoin = await Bank.RunAsync(() => Rejoin.InspectAsync(Site.Data, "ann", Bank.Invited, default));
         rejoin.Plan.Lost.Select(each => each.Text).Should().Contain("ann pays bob 3.00");
     }
 
