@@ -71,11 +71,17 @@ public sealed class RestoreDrillTests : IAsyncLifetime
         Directory.Delete(_disks[Bank].Sub("bank"), recursive: true);
         await ReplaceDatabaseAsync(postgres);
 
-        string[] restore = Guide("Steps", "restore.md");
+        string[] restore = Array.ConvertAll(
+            Guide("Restore the bank", "restore.md"),
+            line => line.Replace(" --data /var/lib/blockchain", "").Replace("/bank/latest", "/monday"));
         await RunAsync(Bank, restore[0] + Store);
-        await Start(Bank, restore[1] + Store).WaitForErrorAsync("recovered");
+        bank = Start(Bank, setUp[0] + Store);
+        await bank.WaitForOutputAsync("blockchain invite");
+        await RunAsync(Bank, $"{restore[1]} --yes");
+        await bank.WaitForErrorAsync("recovered");
         await MoreTransfersAsync(clients);
-        (await RunAsync(Bank, restore[2])).Lines[0].Should().EndWith("serving");
+        (await RunAsync(Bank, "blockchain admin status")).Lines[0].Should().EndWith("serving");
+        invitation = (await RunAsync(Bank, "blockchain invite")).Output.Split('"')[1];
         await _stopLoad.CancelAsync();
         await load;
 
