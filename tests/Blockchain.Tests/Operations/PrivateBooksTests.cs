@@ -6,13 +6,13 @@ using Blockchain.Cli.Verbs;
 using Blockchain.Client;
 using Blockchain.Client.Files;
 using Blockchain.Client.Service;
-
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
+using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests.Client;
 using Blockchain.Web;
 
@@ -86,6 +86,21 @@ public sealed class PrivateBooksTests : IAsyncLifetime
             (await StatusesAsync(new Uri(_site.Bank.Address, "/accounts"))).Should()
                 .Equal(proof == proofs[^1] ? HttpStatusCode.OK : HttpStatusCode.Forbidden);
         }
+    }
+
+    [Fact]
+    public async Task Only_the_proof_for_the_own_bank_is_good_on_another_port()
+    {
+        await DepositAsync();
+        using KeyPair alice = ClientFolder.ReadKeysOf(_site.PathOf("clients/alice"));
+        await using CutProxy tunnel =
+            new(new(IPAddress.Loopback, 0), new(IPAddress.Loopback, _site.Bank.Address.Port), seed: 1);
+        Uri address = new($"http://127.0.0.1:{tunnel.EndPoint.Port}");
+        using IBankApi own = Rest.Bank(address, alice), supplied = new ReadAccess(address, alice).Bank();
+
+        (await own.GetAccountsAsync(default)).Should().ContainSingle();
+        (await supplied.Awaiting(bank => bank.GetAccountsAsync(default)).Should().ThrowAsync<ApiException>())
+            .Which.Status.Should().Be(403);
     }
 
     [Fact]

@@ -49,7 +49,7 @@ internal sealed class BankCalls : IDisposable
     }
 
     /// <summary>Other routes of the bank, called with this account's key. The caller disposes of the result.</summary>
-    public T Connect<T>(JsonSerializerContext types) => Rest.Connect<T>(Address, types, _keys);
+    public T Connect<T>(JsonSerializerContext types) => Rest.Over<T>(Rest.ConnectToBank(Address, _keys), types);
 
     /// <summary>Asks to join.</summary>
     /// <param name="known">The ledger to join; null for a client that has none yet, and takes the bank's.</param>
@@ -147,7 +147,7 @@ internal sealed class BankCalls : IDisposable
     // Both use one client, so that a short catch-up needs no second TLS handshake.
     private Connection ConnectBank()
     {
-        HttpClient http = Rest.Connect(_banks.Current, _keys);
+        HttpClient http = Rest.ConnectToBank(_banks.Current, _keys);
         return new Connection(
             Rest.Over<IBankApi>(http, WireJson.Default), new(http, BankRoutes.Ledger, TimeProvider.System));
     }

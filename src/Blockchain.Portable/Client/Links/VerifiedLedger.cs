@@ -35,7 +35,7 @@ internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
     /// <exception cref="CliException">It belongs to another bank.</exception>
     public async Task UpdateAsync(KeyPair reader, CancellationToken cancel)
     {
-        HttpClient http = Rest.Connect(bank, reader);
+        HttpClient http = Rest.ConnectToBank(bank, reader);
         using LedgerDownload download = new(http, BankRoutes.Ledger, TimeProvider.System);
         using IBankApi api = Rest.Over<IBankApi>(http, WireJson.Default);
         long? total = null;

@@ -32,7 +32,8 @@ internal static class ForkReporter
         {
             try
             {
-                using IForkApi bank = Rest.Connect<IForkApi>(banks.Current, ForkJson.Default, folder.Keys);
+                using IForkApi bank =
+                    Rest.Over<IForkApi>(Rest.ConnectToBank(banks.Current, folder.Keys), ForkJson.Default);
                 await SendPagesAsync(bank, folder, checkpoint, cancel);
                 return;
             }

@@ -26,6 +26,9 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
     /// <summary>Whether the server itself has published the address, which then cannot be http by mistake.</summary>
     internal bool IsSchemeKnown { get; init; }
 
+    /// <summary>Whether the address is that of the key's own bank. See <see cref="LocalProof.AnyPort"/>.</summary>
+    internal bool CallsOwnBank { get; set; }
+
     /// <inheritdoc/>
     protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request, CancellationToken cancellationToken)
@@ -36,7 +39,7 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
 
         if (self is not null && address is { Scheme: "http" or "ws", IsLoopback: true })
         {
-            (int port, long period) = (request.RequestUri!.Port, LocalProof.Period);
+            (int port, long period) = (CallsOwnBank ? LocalProof.AnyPort : request.RequestUri!.Port, LocalProof.Period);
             Proof proof = _proof = _proof is { } last && (last.Port, last.Period) == (port, period)
                 ? last
                 : new Proof(port, period, LocalProof.Sign(self, port, period));

@@ -11,6 +11,10 @@ internal static class LocalProof
 {
     public const string Header = "Blockchain-Local-Proof";
 
+    /// <summary>Signed for an account's own bank. Its owner chose that address, and a tunnel or a load balancer may
+    /// change the port on the way.</summary>
+    public const int AnyPort = 0;
+
     /// <summary>A proof is accepted in its own period and in the next.</summary>
     public static long Period => TimeProvider.System.GetUtcNow().UtcTicks / TimeSpan.TicksPerMinute;
 
@@ -21,10 +25,13 @@ internal static class LocalProof
     /// <returns>The key that a header proves; null for none.</returns>
     public static PublicKey? Verify(string? header, int port, long period) =>
         header is not null && KeyProof.Read(header) is { } proof
-        && (proof.Challenge == ChallengeOf(port, period) || proof.Challenge == ChallengeOf(port, period - 1))
+        && (IsFor(proof, port, period) || IsFor(proof, AnyPort, period))
         && proof.IsSignedFor(Hash.Empty)
             ? proof.Key
             : null;
+
+    private static bool IsFor(KeyProof proof, int port, long period) =>
+        proof.Challenge == ChallengeOf(port, period) || proof.Challenge == ChallengeOf(port, period - 1);
 
     private static Hash ChallengeOf(int port, long period) => Hash.Of(Encoding.ASCII.GetBytes($"{port} {period}"));
 }

@@ -16,7 +16,7 @@ public sealed record ReadAccess(Uri Address, KeyPair? Key = null)
     public static bool IsRefusal(Exception fault) => fault is ApiException { Status: 403 or 429 };
 
     /// <summary>Connects to the server as a bank.</summary>
-    public IBankApi Bank() => Rest.Bank(Address, Key);
+    public IBankApi Bank() => Rest.Connect<IBankApi>(Address, WireJson.Default, Key);
 
     /// <summary>Connects to the server as a client.</summary>
     public IClientApi Client() => Rest.Client(Address, Key);

@@ -21,7 +21,7 @@ public static class Rest
     /// <summary>The bank at this address.</summary>
     /// <param name="self">The own key, to show that there is an account; null for none.</param>
     public static IBankApi Bank(Uri address, KeyPair? self = null) =>
-        Connect<IBankApi>(address, WireJson.Default, self);
+        Over<IBankApi>(ConnectToBank(address, self), WireJson.Default);
 
     /// <summary>The client at this address.</summary>
     /// <param name="self">The own key, to show that there is an account; null for none.</param>
@@ -60,13 +60,25 @@ public static class Rest
     internal static HttpRequestException TimedOut(HttpClient http, Exception fault) =>
         new($"{http.BaseAddress} did not answer in time", fault);
 
+    /// <summary>For the bank that an account's owner has named, never for an address that a server supplied.</summary>
+    internal static HttpClient ConnectToBank(Uri address, KeyPair? self)
+    {
+        HttpMessageHandler transport = CreateHandler(address, self);
+        (transport as DirectHandler)?.CallsOwnBank = true;
+        return Connect(address, transport, next: null, eachAttempt: null);
+    }
+
     /// <param name="eachAttempt">Sees every attempt of a query that is retried; null for none.</param>
     internal static HttpClient Connect(
         Uri address, KeyPair? self, Func<CancellationToken, Task<Uri>>? next = null,
-        DelegatingHandler? eachAttempt = null)
+        DelegatingHandler? eachAttempt = null) => Connect(address, CreateHandler(address, self), next, eachAttempt);
+
+    private static HttpClient Connect(
+        Uri address, HttpMessageHandler transport, Func<CancellationToken, Task<Uri>>? next,
+        DelegatingHandler? eachAttempt)
     {
         // In this order, a query is also repeated if its body is cut.
-        WholeAnswerHandler whole = new(MaxAnswerBytes) { InnerHandler = CreateHandler(address, self) };
+        WholeAnswerHandler whole = new(MaxAnswerBytes) { InnerHandler = transport };
         eachAttempt?.InnerHandler = whole;
         HttpMessageHandler handler = new RetryHandler { InnerHandler = eachAttempt ?? whole };
         return new HttpClient(next is null ? handler : new FollowHandler(next) { InnerHandler = handler })

@@ -30,7 +30,7 @@ internal sealed class NearMissRun(TrialBank bank)
     private async Task<Dictionary<string, decimal>> BalancesAsync()
     {
         using HttpClient http = new();
-        return JsonNode.Parse(await http.GetStringAsync(new Uri(new Uri(bank.Address), "/accounts")))!.AsArray()
+        return (await http.ReadAsync(bank.Data, $"{new Uri(new Uri(bank.Address), "/accounts")}")).AsArray()
             .Where(account => $"{account!["name"]}" != "club")
             .ToDictionary(each => $"{each!["name"]}", each => (decimal)JsonNode.Parse($"{each!["balance"]}")!);
     }
