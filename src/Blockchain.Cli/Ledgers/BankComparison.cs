@@ -148,8 +148,8 @@ internal sealed record BankComparison(Objection? Objection, LedgerSource? Bank)
             {
                 foreach (Uri address in new BankAddresses(new Uri(identity.Bank)).All.Where(asked.Add))
                 {
-                    yield return new UrlSource(
-                        address.GetLeftPart(UriPartial.Authority), new ReadAccess(address, KnownBanks.KeyOf(client)));
+                    ReadAccess access = new(address, KnownBanks.KeyOf(client)) { IsOwnBank = true };
+                    yield return new UrlSource(address.GetLeftPart(UriPartial.Authority), access);
                 }
             }
         }

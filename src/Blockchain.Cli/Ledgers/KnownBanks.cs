@@ -1,5 +1,6 @@
 using Blockchain.Bank.Store;
 using Blockchain.Client.Files;
+using Blockchain.Client.Links;
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Bytes;
 using Blockchain.Host.Http;
@@ -77,9 +78,15 @@ public static class KnownBanks
 
     // Without TLS, nothing says who listens there. It gets no invitation, only proofs that expire.
     private static IEnumerable<ReadAccess> LocalAccess(Uri address, DataFolders folders) =>
-        Clients(folders).Select(client => Path.Combine(client, BackupContents.ClientKey))
-            .Append(new LedgerFolder(folders.Bank).Key)
-            .Select(ReadKey).OfType<KeyPair>().Select(key => new ReadAccess(address, key));
+        from owner in Clients(folders)
+            .Select(client => (File: Path.Combine(client, BackupContents.ClientKey), IsOwnBank: Uses(client, address)))
+            .Append((File: new LedgerFolder(folders.Bank).Key, IsOwnBank: false))
+        let key = ReadKey(owner.File)
+        where key is not null
+        select new ReadAccess(address, key) { IsOwnBank = owner.IsOwnBank };
+
+    private static bool Uses(string client, Uri bank) => ClientFolder.FindBank(client) is { } own
+        && new BankAddresses(own).All.Any(each => each.Authority == bank.Authority);
 
     private static async Task<ReadAccess> ChooseAsync(
         Uri bank, IEnumerable<ReadAccess> known, CancellationToken cancellation)

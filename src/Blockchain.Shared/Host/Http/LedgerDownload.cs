@@ -18,7 +18,7 @@ internal sealed class LedgerDownload(HttpClient http, string route, TimeProvider
     public PageReader Pages { get; } = new(http, route, time);
 
     public static LedgerDownload FromBank(ReadAccess access) =>
-        new(Rest.Connect(access.Address, access.Key), BankRoutes.Ledger, TimeProvider.System);
+        new(access.ConnectToBank(), BankRoutes.Ledger, TimeProvider.System);
 
     public static LedgerDownload FromClient(ReadAccess access) =>
         new(Rest.Connect(access.Address, access.Key), ClientRoutes.Chain, TimeProvider.System);
