@@ -85,8 +85,8 @@ public static class KnownBanks
         where key is not null
         select new ReadAccess(address, key) { IsOwnBank = owner.IsOwnBank };
 
-    private static bool Uses(string client, Uri bank) => ClientFolder.FindBank(client) is { } own
-        && new BankAddresses(own).All.Any(each => each.Authority == bank.Authority);
+    private static bool Uses(string client, Uri bank) => ClientFolderSource.IdentityIn(client) is { } identity
+        && new BankAddresses(new Uri(identity.Bank)).All.Any(each => each.Authority == bank.Authority);
 
     private static async Task<ReadAccess> ChooseAsync(
         Uri bank, IEnumerable<ReadAccess> known, CancellationToken cancellation)
