@@ -32,6 +32,11 @@ public sealed record UiOptions : ICheckedOptions
     /// <summary>An account's key, which a TLS bank and its members accept without an invitation.</summary>
     public KeyPair? Key { get; init; }
 
+    /// <inheritdoc cref="ReadAccess.IsOwnBank"/>
+    internal bool IsOwnBank { get; init; }
+
+    internal ReadAccess Access => new(Bank, Key) { IsOwnBank = IsOwnBank };
+
     /// <summary>Finds new credentials when the bank refuses the current ones; null to keep trying those.</summary>
     public Func<CancellationToken, Task<ReadAccess>>? RenewAccess { get; init; }
 
@@ -196,7 +201,7 @@ public sealed class UiHost : IAsyncDisposable
         services.AddSingleton<RequestGuard>();
         services.AddSingleton<StepLog>().AddSingleton<FeedEndpoints>();
         services.AddSingleton(provider => new StepCollector(
-            new ReadAccess(options.Bank, options.Key), options.RenewAccess, provider.GetRequiredService<StepLog>(),
+            options.Access, options.RenewAccess, provider.GetRequiredService<StepLog>(),
             provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton(provider => new HeldChainReader(
             () => provider.GetRequiredService<StepCollector>().Bank,

@@ -8,6 +8,7 @@ namespace Blockchain.Bank.Admin;
 /// <param name="folder">The folder of <c>--backup</c>; null without that option.</param>
 internal sealed class BackupMonitor(LedgerState ledger, string? folder, TimeProvider time)
 {
+    private readonly long _blocksAtStart = ledger.Count;
     private volatile Report _last = new("the first one since the start has not finished.", 0, TimeSpan.Zero);
 
     /// <summary>When the newest backup of this run was taken; null for none.</summary>
@@ -15,6 +16,10 @@ internal sealed class BackupMonitor(LedgerState ledger, string? folder, TimeProv
 
     /// <summary>The newest backup that the folder had at the start; null for none.</summary>
     public EarlierBackup? Earlier { get; set; }
+
+    /// <summary>Its path, if the bank started with fewer blocks. Members can bring those back, but not the settings.
+    /// </summary>
+    public string? Newer => Earlier is { } earlier && earlier.Blocks > _blocksAtStart ? earlier.Path : null;
 
     /// <summary>Why there is no current backup; null if there is one, or if none is needed.</summary>
     public string? Warning => FindProblem() is { } problem ? $"there is no current backup: {problem}" : null;

@@ -25,13 +25,12 @@ internal sealed class BankAdmin(
     public async Task<BankStatusDto> GetStatusAsync(CancellationToken cancellationToken)
     {
         BankStatusDto status = await BankStatus.CollectAsync(service, cancellationToken);
-        string? newer = backups?.Earlier is { } earlier && earlier.Blocks > status.Blocks ? earlier.Path : null;
         return status with
         {
             Lost = losses is null ? [] : await losses.ListAsync(cancellationToken),
             BackupTime = backups?.Newest,
             BackupWarning = backups?.Warning,
-            Restore = status.Restore is { } restore ? restore with { NewerBackup = newer } : null,
+            Restore = status.Restore is { } restore ? restore with { NewerBackup = backups?.Newer } : null,
         };
     }
 

@@ -26,7 +26,7 @@ internal static class JoinCodes
     /// <exception cref="CliException">The data directory has no link to the bank that the web UI shows.</exception>
     public static async Task CheckAsync(UiOptions options, DataFolders folders, CancellationToken cancel)
     {
-        using IBankApi bank = Rest.Bank(options.Bank, options.Key);
+        using IBankApi bank = options.Access.Bank();
         if (FindLink(folders) is not { } link
             || Pin.Of(link) != Pin.Of(WireConvert.ToCheckpoint(await bank.GetCheckpointAsync(cancel)).BankKey))
         {

@@ -35,6 +35,7 @@ internal static class WatchedBank
                     {
                         Bank = access.Address,
                         Key = access.Key,
+                        IsOwnBank = access.IsOwnBank,
                         RenewAccess = stop => KnownBanks.FindAccessAsync(address, folders, stop),
                     };
                 }

@@ -152,7 +152,7 @@ public sealed record BankStatusDto(
 
 /// <summary>What a bank was restored from.</summary>
 /// <param name="BackupTime">The time of the backup, or of a copied ledger's last entry; null if it is unknown.</param>
-/// <param name="NewerBackup">An automatic backup that has more blocks than the bank; null for none.</param>
+/// <param name="NewerBackup">An automatic backup with more blocks than the bank started with, or null.</param>
 public sealed record RestoreDto(string? BackupTime, string? NewerBackup = null);
 
 /// <summary>One account in <see cref="BankStatusDto"/>.</summary>

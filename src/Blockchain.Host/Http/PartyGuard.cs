@@ -34,7 +34,7 @@ public static class PartyGuard
     /// <param name="explain">The answer to the holder of a key that has no access; null for the general one.</param>
     public static void UsePartyGuard(
         this WebApplication app, Func<bool> keepsRealBooks, Func<string?, Task<bool>> admits,
-        Func<PublicKey, Task<bool>> knows, Func<PublicKey, IResult?>? explain = null)
+        Func<PublicKey, Task<bool>> knows, Func<PublicKey, IResult?>? explain = null, bool isBank = false)
     {
         StrangerLimits strangers = app.Services.GetRequiredService<StrangerLimits>();
         app.Use(async (context, next) =>
@@ -49,7 +49,8 @@ public static class PartyGuard
             // A stream may begin with play money, and outlast its proof.
             (string? right, string? proof) = (RightOf(context), context.Request.Headers[LocalProof.Header]);
             (int port, long period) = (context.Connection.LocalPort, LocalProof.Period);
-            Lazy<PublicKey?> key = usesTls ? new(KeyOf(context)) : new(() => LocalProof.Verify(proof, port, period));
+            Lazy<PublicKey?> key =
+                usesTls ? new(KeyOf(context)) : new(() => LocalProof.Verify(proof, port, period, isBank));
             if (!await IsPartyAsync() && FaultOfStranger() is { } fault)
             {
                 await fault.ExecuteAsync(context);

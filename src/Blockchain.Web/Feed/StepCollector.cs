@@ -215,7 +215,8 @@ internal sealed class StepCollector(
         double asked = NowMs;
 
         // No timeout: the stream lasts as long as the process.
-        using HttpClient http = new(new DirectHandler(process.Address, process.Key));
+        using HttpClient http =
+            new(new DirectHandler(process.Address, process.Key) { CallsOwnBank = process.IsOwnBank });
         http.Timeout = Timeout.InfiniteTimeSpan;
         try
         {

@@ -101,6 +101,9 @@ public sealed class PrivateBooksTests : IAsyncLifetime
         (await own.GetAccountsAsync(default)).Should().ContainSingle();
         (await supplied.Awaiting(bank => bank.GetAccountsAsync(default)).Should().ThrowAsync<ApiException>())
             .Which.Status.Should().Be(403);
+        _stranger.DefaultRequestHeaders.Add(
+            LocalProof.Header, LocalProof.Sign(alice, LocalProof.AnyPort, LocalProof.Period));
+        (await StatusesAsync(new Uri(_alice.Address, ClientRoutes.Chain))).Should().Equal(HttpStatusCode.Forbidden);
     }
 
     [Fact]

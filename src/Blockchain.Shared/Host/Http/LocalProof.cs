@@ -22,10 +22,11 @@ internal static class LocalProof
     public static string Sign(KeyPair keys, int port, long period) =>
         $"{KeyProof.Sign(Hash.Empty, ChallengeOf(port, period), keys)}";
 
+    /// <param name="isBank">Only a bank accepts <see cref="AnyPort"/>.</param>
     /// <returns>The key that a header proves; null for none.</returns>
-    public static PublicKey? Verify(string? header, int port, long period) =>
+    public static PublicKey? Verify(string? header, int port, long period, bool isBank) =>
         header is not null && KeyProof.Read(header) is { } proof
-        && (IsFor(proof, port, period) || IsFor(proof, AnyPort, period))
+        && (IsFor(proof, port, period) || (isBank && IsFor(proof, AnyPort, period)))
         && proof.IsSignedFor(Hash.Empty)
             ? proof.Key
             : null;
