@@ -61,6 +61,8 @@ internal static class BookingCommands
     [
         new("FILE.csv", $"A list of deposits. {ListLayout.Deposits.Rule}"),
         new("--key PREFIX", "Derive idempotency keys from this prefix, for a file that has none."),
+        new($"{OverlapHolds.FirstDayOption} DATE", "The first day whose money the opening balances do not include. "
+            + "Without it, a row is held unless it is dated after their import."),
         .. AnyDeposit,
         .. AnyList,
     ];
@@ -148,7 +150,9 @@ internal static class BookingCommands
         }
 
         ThrowIfInvalid(ListSyntax.Check(options, ListLayout.Deposits) ?? ListSyntax.CheckEncoding(arguments));
-        return ListCommands.Deposit(new ListRequest(file, options, arguments, line.Console), date, total);
+        string? firstDay = arguments[OverlapHolds.FirstDayOption];
+        ThrowIfInvalid(CellDate.Parse(firstDay ?? "", out _));
+        return ListCommands.Deposit(new ListRequest(file, options, arguments, line.Console), date, firstDay, total);
     }
 
     private static AdminAction? Limit(AdminLine line)

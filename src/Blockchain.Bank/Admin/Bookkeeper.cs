@@ -58,6 +58,12 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
 
         DepositBatchDto? DepositFirst(BankProcess bank)
         {
+            if (batch.DepositCount is { } count && count != MoneyBooks.CountDeposits(bank.Ledger))
+            {
+                throw OrderRunner.Conflict(
+                    DepositSender.Overtaken, "other deposits were booked since this list was checked. Check it again.");
+            }
+
             if (_batcher.Take(bank, requests) is [_, ..] orders)
             {
                 return BookTogether(bank, orders);

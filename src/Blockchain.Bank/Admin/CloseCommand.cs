@@ -41,12 +41,13 @@ internal static class CloseCommand
     ];
 
     /// <param name="closing">Its result, or that of its dry run.</param>
-    public static string[] ConsequencesOf(BookingDto closing) =>
+    public static string[] ConsequencesOf(BookingDto closing, bool namesBlocks = true) =>
     [
         .. (closing.Unguarded ?? []).Select(
             ward => $"{ward} {(closing.DryRun ? "would have" : "now has")} too few guardians to recover"),
         .. (closing.Unpaid ?? []).Select(row =>
-            $"{row.Collector} could not collect {row.Amount} from {row.Payer}, block {row.Block}"
+            $"{row.Collector} could not collect {row.Amount} from {row.Payer}"
+                + (namesBlocks ? $", block {row.Block}" : "")
                 + (row.SentIn is null ? "" : "; it may have been paid by hand")),
     ];
 }

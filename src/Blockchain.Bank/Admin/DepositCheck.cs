@@ -2,6 +2,7 @@ using Blockchain.Core;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Csv;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Bank.Admin;
@@ -11,9 +12,6 @@ internal sealed record DepositCheck
 {
     /// <summary>The operator's time zone can be a day ahead of UTC.</summary>
     public const int MaxDaysAhead = 1;
-
-    /// <summary>The type of the refusal of a key that belongs to another deposit.</summary>
-    public const string KeyUsed = "payment-key-used";
 
     /// <summary>The deposit that this one repeats, and its block; null if it is new.</summary>
     public (TransferId Id, long Block)? Repeats { get; private init; }
@@ -37,7 +35,9 @@ internal sealed record DepositCheck
             return new()
             {
                 Refusal = FindLookalike(order, earlier, isSimilar) ?? FindFault(ledger, order)
-                    ?? FindFutureDate(order, bank.WallMs) ?? FindAncientDate(order),
+                    ?? (CheckDate(order.ValueDate, DerivedKeys.DateOf(bank.WallMs)) is { } error
+                        ? ("refused", $"{error} Give the day on which the money arrived.")
+                        : null),
             };
         }
 
@@ -56,7 +56,7 @@ internal sealed record DepositCheck
                 + "this one as well.";
         return use.IsRetry && date == order.ValueDate
             ? new() { Repeats = (first.Id, index), Reversal = DescribeReversal(ledger, first) }
-            : new() { Refusal = (KeyUsed, conflict) };
+            : new() { Refusal = ("payment-key-used", conflict) };
     }
 
     /// <summary>Why the ledger does not allow an order of any kind; null if it does.</summary>
@@ -78,16 +78,10 @@ internal sealed record DepositCheck
     }
 
     // A spreadsheet shows an empty date as 1899-12-30, and a short year can become 0026.
-    private static (string, string)? FindAncientDate(OperatorOrder.Deposit order) =>
-        order.ValueDate?.Year < DateTime.UnixEpoch.Year
-            ? ("refused", $"the year of {order.ValueDate:O} is implausible. Give the day on which the money arrived.")
-            : null;
-
-    private static (string, string)? FindFutureDate(OperatorOrder.Deposit order, long nowMs) =>
-        order.ValueDate?.DayNumber - MaxDaysAhead
-            > DateOnly.FromDateTime(DateTime.UnixEpoch).DayNumber + (nowMs / 86_400_000)
-            ? ("refused", $"the date {order.ValueDate:O} is in the future. Give the day on which the money arrived.")
-            : null;
+    public static string? CheckDate(DateOnly? date, DateOnly today) =>
+        date?.Year < DateTime.UnixEpoch.Year ? $"the year of {date:O} is implausible."
+        : date > today.AddDays(MaxDaysAhead) ? $"the date {date:O} is in the future."
+        : null;
 
     // The bank cannot take a deposit back, so a key that was probably retyped needs confirmation, not just a warning.
     private static (string, string)? FindLookalike(

@@ -17,7 +17,9 @@ internal sealed class DepositOverlap
     private readonly string? _prefix;
 
     /// <param name="prefix">The list's key prefix; null if it has its own keys.</param>
-    public DepositOverlap(LedgerState ledger, string? prefix)
+    /// <param name="withCash">Whether to compare with what the treasurer has entered as cash, which no row can be.
+    /// </param>
+    public DepositOverlap(LedgerState ledger, string? prefix, bool withCash = false)
     {
         _prefix = prefix;
         HashSet<TransferId> reversed =
@@ -26,6 +28,7 @@ internal sealed class DepositOverlap
                 .Where(id => ledger.FindReversible(id)?.Remaining == Money.Zero),
         ];
         ILookup<bool, (Transfer Deposit, DateOnly?)> byIsReversed = ledger.KeyedDeposits.Concat(ledger.UnkeyedDeposits)
+            .Where(deposit => withCash || !PageKeys.Is(deposit.PaymentKey, PageKeys.Cash))
             .ToLookup(deposit => reversed.Contains(deposit.Id), deposit => (deposit, ledger.FindValueDate(deposit.Id)));
         ILookup<bool, (Transfer, DateOnly?)> byIsOwn = byIsReversed[false].ToLookup(
             each => prefix is not null && DerivedKeys.IsUnder(each.Deposit.PaymentKey, prefix));
@@ -35,11 +38,8 @@ internal sealed class DepositOverlap
     /// <summary>The deposits under the list's own prefix that are not reversed.</summary>
     public (Transfer Deposit, DateOnly? Date)[] Own { get; }
 
-    /// <summary>The same under any other key, or none.</summary>
-    public (Transfer Deposit, DateOnly? Date)[] Others => _earlier;
-
     /// <summary>Says what a row resembles.</summary>
-    public static string Describe(SharedRow shared, bool showsKey)
+    public static string Describe(SharedRow shared)
     {
         (DatedRow row, Transfer earlier, bool isDated) = shared;
         string when = isDated ? $"with the value date {row.Date:O}" : $"booked on {DerivedKeys.DayOf(earlier)}";
@@ -47,7 +47,7 @@ internal sealed class DepositOverlap
         string memo = earlier.Memo.Length == 0 || shared.IsCertain
             ? string.Empty
             : $", with the memo \"{FieldText.Excerpt(earlier.Memo)}\"";
-        return $"{row.Name} already has a deposit of {row.Amount} {when}{(showsKey ? key : null)}{memo}.";
+        return $"{row.Name} already has a deposit of {row.Amount} {when}{key}{memo}.";
     }
 
     /// <summary>Matches each earlier deposit with at most one row, first by value date and then by booking day.

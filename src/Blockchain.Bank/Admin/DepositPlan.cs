@@ -18,8 +18,8 @@ internal sealed record DepositPlan(
     /// <summary>The questions about single rows, including those that are accepted or deposited already.</summary>
     public RowHold[] Holds { get; init; } = [];
 
-    /// <summary>About the rows that another list has deposited.</summary>
-    public RowHold[] Repeats { get; init; } = [];
+    /// <summary>The lines that another list has deposited.</summary>
+    public int[] Repeats { get; init; } = [];
 
     /// <summary>About the rows whose deposits have been reversed.</summary>
     public List<(int Line, string Text)> Reversals { get; init; } = [];
@@ -37,7 +37,7 @@ internal sealed record DepositPlan(
             .. List.Notes, .. DescribeRepeats(), .. ListErrors.Lines([.. Findings.Notes, .. Reversals, .. returned]),
             .. RowFilter.Note(
                 "lines that another list has deposited, with the same account, amount, date and memo",
-                Repeats.Select(each => each.Line).Where(booked.Contains)) is { } repeats ? [repeats] : (string[])[],
+                Repeats.Where(booked.Contains)) is { } repeats ? [repeats] : (string[])[],
         ];
         if (expected is not null)
         {

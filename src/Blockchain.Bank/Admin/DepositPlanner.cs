@@ -22,7 +22,6 @@ internal sealed class DepositPlanner
     private readonly ILookup<string, Transfer> _earlier;
     private readonly DateOnly? _date;
     private readonly bool _allowSimilar;
-    private readonly bool _isFromPage;
     private readonly List<DatedRow> _dated = [];
     private readonly List<(int Line, string Text)> _reversals = [];
     private readonly Dictionary<int, string> _closed = [];
@@ -31,10 +30,7 @@ internal sealed class DepositPlanner
 
     private DepositPlanner(Transfer[] earlier, DateOnly? date, DepositListBody body)
     {
-        (_date, _isFromPage) = (date, body.Options?.IsFromPage == true);
-
-        // The page's keys are numbered by line, so they cannot be mistyped or shift.
-        _allowSimilar = body.AllowSimilar || _isFromPage;
+        (_date, _allowSimilar) = (date, body.AllowSimilar);
         _checker = new ListChecker(KeyForms.Similar, _allowSimilar, ListTerms.Command);
         _earlier = earlier
             .SelectMany(
@@ -44,30 +40,22 @@ internal sealed class DepositPlanner
             .ToLookup(each => each.form, each => each.deposit);
     }
 
+    /// <exception cref="ApiException">The list has errors, or would lead to another total.</exception>
     public static async Task<DepositListDto> PlanAsync(
         BankService service, DepositListBody body, CancellationToken cancel)
     {
         OrderRunner.RequireEncryption(service);
         ExpectedTotal? expected = Bookkeeper.ReadTotal(body.ExpectTotal);
-        return (await CheckAsync(service, body, family: null, cancel)).ToDto(expected);
-    }
-
-    /// <param name="family">What the prefixes of all lists from the same source start with; null if that is unknown.
-    /// </param>
-    /// <exception cref="ApiException">The file as a whole is unusable.</exception>
-    public static async Task<DepositPlan> CheckAsync(
-        BankService service, DepositListBody body, string? family, CancellationToken cancel)
-    {
-        DateOnly? date = Bookkeeper.ReadDate(body.Date);
+        (DateOnly? date, DateOnly? firstDay) = (Bookkeeper.ReadDate(body.Date), Bookkeeper.ReadDate(body.FirstDay));
         string? prefix = body.Options?.KeyPrefix;
         OrderRunner orders = new(service);
-        (ListLedger ledger, DepositOverlap overlap) = await orders.RunAsync(
+        (ListLedger ledger, DepositOverlap overlap, MoneyBook book) = await orders.RunAsync(
             bank => Tuple.Create(
                 new ListLedger(bank.Ledger.Accounts, bank.Ledger.KeyedDeposits)
                 {
                     Withdrawals = [.. bank.Ledger.Outflows.Where(each => each.Terms is TransferTerms.Withdrawal)],
                 },
-                new DepositOverlap(bank.Ledger, prefix)),
+                new DepositOverlap(bank.Ledger, prefix), MoneyBooks.Of(bank, PageKeys.IsFromPage)),
             cancel);
         DepositPlanner planner = new(ledger.Keyed, date, body);
         AmountList list = DepositPlan.Errors.Parse(() => AmountList.Parse(
@@ -77,32 +65,31 @@ internal sealed class DepositPlanner
             await orders.RunAsync(bank => planner.Add(bank, chunk), cancel);
         }
 
-        if (planner._isFromPage && list.Rows.FirstOrDefault(row => row.Entry is { Date: null }) is { } undated)
-        {
-            planner._checker.Errors.Add(
-                (undated.Line, "this row has no date, so it cannot be compared with earlier deposits."));
-        }
-
-        (RowHold[] similar, SharedRow[] certain) = planner.Compare(list, overlap, ledger, family);
+        (RowHold[] similar, SharedRow[] certain) = planner.Compare(list, overlap, ledger, book);
         HashSet<int> accepted = [.. body.Accepted ?? []];
         Dictionary<int, long> blocks = await service.ReadAsync(
             bank => planner.Locate(bank.Ledger, certain.Where(each => !accepted.Contains(each.Row.Line))), cancel);
-        RowHold[] holds = [.. list.Returned, .. body.AllowSimilar || body.Strict == false ? [] : similar];
+        RowHold[] holds =
+        [
+            .. list.Returned, .. body.AllowSimilar || body.Strict == false ? [] : similar,
+            .. OverlapHolds.InOpeningBalances(planner._dated, book, firstDay),
+        ];
         planner.Decide(blocks, holds.Where(hold => !accepted.Contains(hold.Line)));
         planner.RefuseClosedAccounts();
         (Money balances, string? objection) = await service.ReadAsync(
             bank => (bank.Ledger.Total, FormatGuard.FindObjection(bank, planner._format)), cancel);
-        return new DepositPlan(list, planner._rows, planner._checker, balances, objection)
+        DepositPlan plan = new(list, planner._rows, planner._checker, balances, objection)
         {
             Holds = holds,
-            Repeats = [.. certain.Select(new OverlapHolds(planner._isFromPage).Shared)],
+            Repeats = [.. certain.Select(each => each.Row.Line)],
             Reversals = planner._reversals,
         };
+        return plan.ToDto(expected) with { DepositCount = book.DepositCount };
     }
 
     /// <returns>The rows that may repeat an earlier deposit, and those that certainly do.</returns>
     private (RowHold[] Similar, SharedRow[] Certain) Compare(
-        AmountList list, DepositOverlap overlap, ListLedger ledger, string? family)
+        AmountList list, DepositOverlap overlap, ListLedger ledger, MoneyBook book)
     {
         HashSet<string> repeated = [.. _rows.Where(row => row.Status != RowStates.Ready).Select(row => row.Key)];
         HashSet<int> returned = [.. list.Returned.Select(hold => hold.Line)];
@@ -110,21 +97,21 @@ internal sealed class DepositPlanner
             _dated.ConvertAll(row => returned.Contains(row.Line) ? row with { IsReturned = true } : row), repeated);
         HashSet<int> matched = [.. shared.Select(each => each.Row.Line)];
         HashSet<string> explained =
-            [.. list.Source!.Reader.Keys.Values, .. repeated, .. shared.Select(each => each.Earlier.PaymentKey)];
+            [.. list.Source!.Value.Keys.Values, .. repeated, .. shared.Select(each => each.Earlier.PaymentKey)];
         List<(DepositRowDto Row, Transfer Deposit)> moved = MovedDeposits.Find(
             _rows.Where(row => row.Status == RowStates.Ready && !matched.Contains(row.Line)),
-            Array.FindAll(overlap.Own, each => !explained.Contains(each.Deposit.PaymentKey)),
-            Array.FindAll(overlap.Others, each => family is not null && !explained.Contains(each.Deposit.PaymentKey)
-                && each.Deposit.PaymentKey.StartsWith(family, StringComparison.Ordinal)));
+            Array.FindAll(overlap.Own, each => !explained.Contains(each.Deposit.PaymentKey)));
 
         // A list without any dates or with its own keys says nothing about earlier deposits by leaving a date out.
-        bool expectsDates = list.Source.Header is { Date: >= 0, Key: < 0 };
-        OverlapHolds holds = new(_isFromPage);
+        bool expectsDates = list.Source.Value.Header is { Date: >= 0, Key: < 0 };
+        List<DatedRow> unmatched = _dated.FindAll(row => !matched.Contains(row.Line));
         RowHold[] similar =
         [
-            .. shared.Where(each => !each.IsCertain).Select(holds.Shared),
-            .. moved.Select(each => holds.Moved(each.Row.Line, each.Deposit, ledger.NameOf($"{each.Deposit.To}")!)),
-            .. overlap.FindReversed(_dated.Where(row => !matched.Contains(row.Line)), explained).Select(holds.Reversed),
+            .. shared.Where(each => !each.IsCertain).Select(OverlapHolds.Shared),
+            .. moved.Select(each =>
+                OverlapHolds.Moved(each.Row.Line, each.Deposit, ledger.NameOf($"{each.Deposit.To}")!)),
+            .. overlap.FindReversed(unmatched, explained).Select(OverlapHolds.Reversed),
+            .. OverlapHolds.FromPage(unmatched, book.Deposits.Where(each => !explained.Contains(each.Key))),
             .. expectsDates ? overlap.FindIncomparable(_rows, repeated) : [],
         ];
         return (similar, [.. shared.Where(each => each.IsCertain)]);
@@ -159,13 +146,9 @@ internal sealed class DepositPlanner
     }
 
     // A former member's row may repeat an earlier download, so it is an error only if it has not been held.
-    private void RefuseClosedAccounts()
-    {
-        string advice =
-            _isFromPage ? " Choose Change, give the row to the group's own account, and pay the money back." : "";
-        _checker.Errors.AddRange(_rows.Where(row => row.Status == RowStates.Ready && _closed.ContainsKey(row.Line))
-            .Select(row => (row.Line, _closed[row.Line] + advice)));
-    }
+    private void RefuseClosedAccounts() => _checker.Errors.AddRange(
+        _rows.Where(row => row.Status == RowStates.Ready && _closed.ContainsKey(row.Line))
+            .Select(row => (row.Line, _closed[row.Line])));
 
     private DepositPlanner Add(BankProcess bank, ListRow[] rows)
     {
@@ -198,9 +181,7 @@ internal sealed class DepositPlanner
         {
             Terms = (Limits.Bank, account.Id, entry.Amount),
             IsRepeat = check.Repeats is not null,
-            Error = _isFromPage && check.Refusal?.Type == DepositCheck.KeyUsed
-                ? "this row was deposited with another amount, date or memo. Choose the same columns as then."
-                : row.Error ?? (mayBeHeld ? null : check.Refusal?.Message),
+            Error = row.Error ?? (mayBeHeld ? null : check.Refusal?.Message),
             Question = row.Question,
             Note = row.Note,
             KeyNote = !_allowSimilar && similar.FirstOrDefault() is { } first

@@ -25,9 +25,9 @@ internal sealed record DepositRequest(DepositBody Body, TransferId Id, Money Amo
     /// <summary>Compares it with earlier deposits as the row of a list would be. Without a date, nothing tells a repeat
     /// from a further payment.</summary>
     public (string Type, string Message)? FindTwin(LedgerState ledger, Account account) =>
-        Date is { } day && !Body.AllowSimilar && new DepositOverlap(ledger, prefix: null)
+        Date is { } day && !Body.AllowSimilar && new DepositOverlap(ledger, prefix: null, withCash: true)
             .Find([new DatedRow(0, account.Id, account.Name, Amount, Body.Memo ?? string.Empty, day)], []) is [var twin]
-            ? (Repeated, $"{DepositOverlap.Describe(twin, showsKey: true)} If this is a further payment, add "
+            ? (Repeated, $"{DepositOverlap.Describe(twin)} If this is a further payment, add "
                 + $"{QuestionPolicy.SimilarOption}.")
             : null;
 }

@@ -7,50 +7,55 @@ namespace Blockchain.Bank.Admin;
 /// <summary>Sends the rows of a checked deposit list to the bank, in order.</summary>
 internal sealed class DepositSender(IBankControl bank, WriteAttempt attempt, bool isConfirmed)
 {
+    /// <summary>The type of the refusal of a batch whose list was checked before another deposit.</summary>
+    public const string Overtaken = "deposited-meanwhile";
+
     /// <summary>Called before each batch, with the number of rows that are left.</summary>
     public Action<int>? OnProgress { get; init; }
 
-    public async Task<DepositListDto> SendAsync(DepositListDto plan, CancellationToken cancel)
-    {
-        DepositRowDto[] rows = [.. plan.Rows];
-        Queue<int> ready = new(Enumerable.Range(0, rows.Length).Where(at => rows[at].Status == RowStates.Ready));
+    public string? ClockWarning { get; private set; }
 
+    /// <param name="count">How many deposits the rows were compared with; null if no other can concern them.</param>
+    /// <returns>The first rows with their results: all of them, unless someone else has deposited meanwhile.</returns>
+    public async Task<List<DepositRowDto>> SendAsync(DepositRowDto[] ready, int? count, CancellationToken cancel)
+    {
         attempt.IsList = true;
-        string? clockWarning = null;
-        while (ready.Count > 0)
+        List<DepositRowDto> sent = [];
+        while (sent.Count < ready.Length)
         {
-            OnProgress?.Invoke(ready.Count);
-            DepositRowDto[] batch = [.. ready.Take(DepositBatcher.Size).Select(at => rows[at])];
-            foreach ((DepositRowDto row, BookingDto booked) in batch.Zip(await SendAsync(batch, cancel)))
+            OnProgress?.Invoke(ready.Length - sent.Count);
+            DepositRowDto[] batch = [.. ready.Skip(sent.Count).Take(DepositBatcher.Size)];
+            if (await TrySendAsync(batch, count, cancel) is not { } results)
             {
-                clockWarning ??= booked.ClockWarning;
+                break;
+            }
+
+            foreach ((DepositRowDto row, BookingDto booked) in batch.Zip(results))
+            {
+                ClockWarning ??= booked.ClockWarning;
+                count += booked.Changed ? 1 : 0;
                 string status = booked.Changed ? RowStates.Success : RowStates.DepositedBefore;
-                rows[ready.Dequeue()] = row with { Status = status, Block = booked.Block };
+                sent.Add(row with { Status = status, Block = booked.Block });
             }
         }
 
-        if (rows is [_, ..] && Array.TrueForAll(rows, row => row.Status == RowStates.DepositedBefore))
-        {
-            attempt.Add(WriteOutcome.Applied);
-        }
-
         attempt.Advice = BookingCall.RepeatKeyed;
-        return plan with
-        {
-            DryRun = false,
-            Rows = rows,
-            Warnings = clockWarning is null ? plan.Warnings : [.. plan.Warnings, clockWarning],
-        };
+        return sent;
     }
 
-    /// <returns>The results of the first rows, at least one.</returns>
-    private async Task<BookingDto[]> SendAsync(DepositRowDto[] rows, CancellationToken cancel)
+    /// <returns>The results of the first rows, at least one; null if the count is out of date.</returns>
+    private async Task<BookingDto[]?> TrySendAsync(DepositRowDto[] rows, int? count, CancellationToken cancel)
     {
         string advice = $"Any ready rows above line {rows[0].Line} are deposited. {BookingCall.RepeatKeyed}";
+        DepositBatchBody batch = new([.. rows.Select(BodyOf)]) { DepositCount = count };
         try
         {
-            return (await BookingCall.SendAsync(
-                attempt, () => bank.DepositBatchAsync(new([.. rows.Select(BodyOf)]), cancel), advice, cancel)).Results;
+            return (await BookingCall.SendAsync(attempt, () => bank.DepositBatchAsync(batch, cancel), advice, cancel))
+                .Results;
+        }
+        catch (ApiException error) when (error.Type == ProblemTypes.Prefix + Overtaken)
+        {
+            return null;
         }
         catch (Exception error) when (error is ApiException or HttpRequestException)
         {

@@ -36,13 +36,13 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
 
         (Snapshot before, ImportPlan plan) = await PlanAsync(list, isFromPage: true, cancellationToken);
         bool adds = plan.Members.Any(member => member.Existing is null);
-        string[] notes = adds && LacksAllowances(list)
-            ? ["no dues can be collected without an allowance. Later, only the member can add one."]
+        (int, string)[] allowances = LacksAllowances(list)
+            ? [(0, "no dues can be collected without an allowance. Later, only the member can add one.")]
             : [];
         return new MemberReview(
             PageFindings.Of(
-                plan.Errors, adds ? list.Questions : [], [],
-                list.Notes.Concat(notes), list.Columns, locksOut: adds && before.Objections is not []),
+                plan.Errors, adds ? list.Questions.Concat(allowances) : [], list.Notes, list.Columns,
+                locksOut: adds && before.Objections is not []),
             [.. plan.Members.Select(member => Describe(member, isDryRun: true))]);
     }
 

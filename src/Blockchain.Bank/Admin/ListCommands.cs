@@ -49,13 +49,14 @@ internal static class ListCommands
 
     /// <summary>Has the bank check the whole list, then deposits its rows in batches.</summary>
     /// <param name="date">The value date of rows that have none.</param>
-    public static AdminAction Deposit(ListRequest request, string? date, string? total) => async (bank, cancel) =>
+    public static AdminAction Deposit(
+        ListRequest request, string? date, string? firstDay, string? total) => async (bank, cancel) =>
     {
         (byte[] file, ListOptions options) = await request.LoadAsync(
             (content, chosen) => AmountList.Parse(content, ListLayout.Deposits, chosen, ListLedger.Empty).Columns,
             cancel);
-        DepositListBody body =
-            new(file, date, request.Arguments.Has(QuestionPolicy.SimilarOption)) { Options = options };
+        bool allowSimilar = request.Arguments.Has(QuestionPolicy.SimilarOption);
+        DepositListBody body = new(file, date, allowSimilar) { Options = options, FirstDay = firstDay };
         WriteAttempt attempt = request.Console.Attempt;
         bool isConfirmed = request.OnQuestion == QuestionAction.Proceed;
         if (request.IsAttended)
@@ -65,16 +66,12 @@ internal static class ListCommands
             body = body with { Accepted = await request.AcceptAsync(plan.Rows) };
         }
 
-        DepositListDto list = await CheckAsync(body with { ExpectTotal = total });
+        body = body with { ExpectTotal = total };
+        DepositListDto list = await CheckAsync(body);
         Array.ForEach(list.Remarks, request.Console.Notices.WriteLine);
+        bool isAnswered = list.Warnings is [] || isConfirmed;
+        list = request.IsDryRun ? list : await new DepositRun(bank, attempt, isConfirmed).BookAsync(body, list, cancel);
         string[] held = ListErrors.Held(list.Rows);
-        bool isComplete = held is [] && (list.Warnings is [] || isConfirmed);
-        if (!request.IsDryRun)
-        {
-            DepositPlan.Errors.ThrowIfUnconfirmed(list.Warnings, isConfirmed);
-            list = await new DepositSender(bank, attempt, isConfirmed).SendAsync(list, cancel);
-        }
-
         return new(list,
         [
             .. list.Rows.Length == 0 ? ["no deposits"] : Table(list),
@@ -83,7 +80,7 @@ internal static class ListCommands
             .. request.IsDryRun ? [DescribeDryRun("deposited", list.Warnings, isConfirmed)] : (string[])[],
         ])
         {
-            ExitCode = isComplete ? ExitCode.Done : ExitCode.Failed,
+            ExitCode = held is [] && isAnswered ? ExitCode.Done : ExitCode.Failed,
         };
 
         Task<DepositListDto> CheckAsync(DepositListBody asked) =>

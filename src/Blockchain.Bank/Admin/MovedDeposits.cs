@@ -11,33 +11,23 @@ internal static class MovedDeposits
     /// <summary>Matches each such deposit with at most one row of the same amount and value date.</summary>
     /// <param name="rows">The rows that are ready, and match no deposit of their own account.</param>
     /// <param name="own">The deposits under the list's prefix that no row accounts for.</param>
-    /// <param name="related">The same from other lists of the same source. If both have memos, those must be equal.
-    /// </param>
     public static List<(DepositRowDto Row, Transfer Deposit)> Find(
-        IEnumerable<DepositRowDto> rows, (Transfer Deposit, DateOnly? Date)[] own,
-        (Transfer Deposit, DateOnly? Date)[] related)
+        IEnumerable<DepositRowDto> rows, (Transfer Deposit, DateOnly? Date)[] own)
     {
         List<(DepositRowDto Row, Transfer Deposit)> moved = [];
         HashSet<int> matchedRows = [];
         HashSet<TransferId> matchedDeposits = [];
-        Match(rows, own.Concat(related), KeyForms.OfMemo);
-        Match(rows, own.Concat(related.Where(each => each.Deposit.Memo is "")).Where(IsDated), NoMemo);
-        Match(rows.Where(row => row.Memo is ""), related.Where(IsDated), NoMemo);
+        Match(own, KeyForms.OfMemo);
+        Match(own.Where(each => each.Date is not null), _ => string.Empty);
         return [.. moved.OrderBy(each => each.Row.Line)];
 
-        static bool IsDated((Transfer Deposit, DateOnly? Date) each) => each.Date is not null;
-
-        static string NoMemo(string memo) => string.Empty;
-
-        void Match(
-            IEnumerable<DepositRowDto> among, IEnumerable<(Transfer Deposit, DateOnly? Date)> deposits,
-            Func<string, string> formOfMemo)
+        void Match(IEnumerable<(Transfer Deposit, DateOnly? Date)> deposits, Func<string, string> formOfMemo)
         {
             Dictionary<(string, string, string), LinkedList<Transfer>> open = deposits
                 .Where(each => !matchedDeposits.Contains(each.Deposit.Id))
                 .GroupBy(each => ($"{each.Deposit.Amount}", $"{each.Date:O}", formOfMemo(each.Deposit.Memo)))
                 .ToDictionary(equal => equal.Key, equal => new LinkedList<Transfer>(equal.Select(one => one.Deposit)));
-            foreach (DepositRowDto row in open.Count == 0 ? [] : among.Where(row => !matchedRows.Contains(row.Line)))
+            foreach (DepositRowDto row in open.Count == 0 ? [] : rows.Where(row => !matchedRows.Contains(row.Line)))
             {
                 if (open.GetValueOrDefault((row.Amount, $"{row.Date}", formOfMemo(row.Memo))) is { } equal
                     && equal.FirstOrDefault(each => each.To != row.Id) is { } deposit)

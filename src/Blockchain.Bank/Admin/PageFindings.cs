@@ -13,17 +13,15 @@ internal static class PageFindings
     public static ListFindings OfConflicts(UnusedColumns columns) =>
         new([.. columns.Conflicts.Select(conflict => conflict.Text)], [], [], []);
 
-    /// <param name="notes">Those about single rows.</param>
-    /// <param name="general">Those about the whole list.</param>
     public static ListFindings Of(
         IEnumerable<(int Line, string Text)> errors, IEnumerable<(int Line, string Text)> warnings,
-        IEnumerable<(int Line, string Text)> notes, IEnumerable<string> general, UnusedColumns columns, bool locksOut)
+        IEnumerable<string> notes, UnusedColumns columns, bool locksOut)
     {
         IEnumerable<string> unused = columns.Remarks
             .Select(remark => $"{remark.Text}. Under Columns, choose \"Only\" or \"Does not matter\" for it.");
-        IEnumerable<(int, string)> whole = unused.Concat(general).Select(text => (0, text));
+        IEnumerable<(int, string)> whole = unused.Concat(notes).Select(text => (0, text));
         return new ListFindings(
-            [], Sort(locksOut ? errors.Append((0, LocksOut)) : errors), Sort(warnings), Sort(notes.Concat(whole)));
+            [], Sort(locksOut ? errors.Append((0, LocksOut)) : errors), Sort(warnings), Sort(whole));
     }
 
     private static LineText[] Sort(IEnumerable<(int Line, string Text)> messages) =>

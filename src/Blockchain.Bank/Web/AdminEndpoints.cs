@@ -104,8 +104,8 @@ internal static class AdminEndpoints
     {
         Importer importer = services.GetRequiredService<Importer>();
         InvitationLinks links = services.GetRequiredService<InvitationLinks>();
-        routes.MapPost(ITreasurerApi.Download, (DownloadBody body, CancellationToken cancel) =>
-            DownloadReviewer.ReviewAsync(service, body, cancel));
+        routes.MapGet(ITreasurerApi.Money, (CancellationToken cancel) =>
+            new OrderRunner(service).RunAsync(bank => MoneyBooks.Of(bank, static _ => true), cancel));
         routes.MapPost(ITreasurerApi.Members, importer.ReviewAsync);
         routes.MapPost(ITreasurerApi.Import, importer.ImportReviewedAsync);
         routes.MapGet(ITreasurerApi.Link, links.FindAsync);

@@ -1,6 +1,7 @@
 using Blockchain.Bank.Admin;
 using Blockchain.Bank.Store;
 using Blockchain.Cli.Operations;
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 using Microsoft.AspNetCore.Http;
@@ -9,7 +10,9 @@ namespace Blockchain.Cli.Treasurer;
 
 /// <param name="Stopping">Only stopping the server cancels a call, so a closed tab leaves no work in doubt.</param>
 /// <param name="Address">With the admin token.</param>
-internal sealed record BankCall(IBankCommands Admin, ITreasurerApi Page, CancellationToken Stopping, Uri Address);
+/// <param name="Attempt">Tracks the requests of a list.</param>
+internal sealed record BankCall(
+    IBankCommands Admin, ITreasurerApi Page, CancellationToken Stopping, Uri Address, WriteAttempt Attempt);
 
 /// <summary>Calls the bank for the treasurer's page, with the credential that it has now, and puts its errors into
 /// words that need no terminal.</summary>
@@ -18,11 +21,18 @@ internal sealed record BankCall(IBankCommands Admin, ITreasurerApi Page, Cancell
 internal sealed class AdminLink(
     LedgerFolder folder, Func<bool> isAdmitted, TreasurerLog log, CancellationToken stopping)
 {
+    // About a million deposits.
+    private const int MaxAnswerBytes = 256 << 20;
+
     private static readonly TimeSpan ListTimeout = TimeSpan.FromMinutes(5);
 
     private readonly SemaphoreSlim _turn = new(1);
 
-    public static ApiException Refuse(string message) => OrderRunner.Conflict("refused", message);
+    public static ApiException Refuse(string message, WriteOutcome outcome = WriteOutcome.NotApplied) =>
+        new(StatusCodes.Status409Conflict, ProblemTypes.Prefix + "refused", "The order is refused", message)
+        {
+            StatedOutcome = outcome.Name(),
+        };
 
     public static ApiException NotSignedIn() => new(
         StatusCodes.Status401Unauthorized, ProblemTypes.Prefix + "no-token", "Not signed in",
@@ -35,16 +45,17 @@ internal sealed class AdminLink(
     public async Task<T> RunAsync<T>(Func<BankCall, Task<T>> work, CancellationToken aborted, string? refusal = null)
     {
         await _turn.WaitAsync(aborted);
+        WriteAttempt attempt = new();
         try
         {
             if (isAdmitted())
             {
-                return await CallAsync(work, ListTimeout);
+                return await CallAsync(work, ListTimeout, attempt);
             }
         }
         catch (Exception error) when (IsExpected(error))
         {
-            throw Translate(error, refusal);
+            throw Translate(error, refusal, attempt);
         }
         finally
         {
@@ -60,7 +71,7 @@ internal sealed class AdminLink(
     {
         try
         {
-            return await CallAsync(read, timeout: null);
+            return await CallAsync(read, timeout: null, new WriteAttempt());
         }
         catch (Exception error) when (IsExpected(error))
         {
@@ -81,30 +92,35 @@ internal sealed class AdminLink(
         "confirmation-required" => PageFindings.LocksOut,
         "unencrypted" => "the members' page is not encrypted, so the bank books no real money. Ask your operator.",
         "clock-in-doubt" => "the bank's clock may be wrong, so it books nothing. Ask your operator to check it.",
-        "total-differs" => "the balances have changed since your review. Nothing was deposited. Check the file again.",
         "not-found" => "the bank does not know this account or request. Reload the page. If that does not help, ask "
             + "your operator to restart the bank.",
         _ => "the bank has refused this. Its reason is in the log, which your operator can read.",
     };
 
-    private Task<T> CallAsync<T>(Func<BankCall, Task<T>> work, TimeSpan? timeout) => RunningBank.CallAsync(
-        folder,
-        async (admin, address) =>
-        {
-            using ITreasurerApi page = Rest.ConnectWithTimeout<ITreasurerApi>(address, TreasurerJson.Default, timeout);
-            return await work(new BankCall(admin, page, stopping, address));
-        },
-        "It may be stopped, or be a standby.", timeout);
+    private Task<T> CallAsync<T>(Func<BankCall, Task<T>> work, TimeSpan? timeout, WriteAttempt attempt) =>
+        RunningBank.CallAsync(
+            folder,
+            async (admin, address) =>
+            {
+                using ITreasurerApi page =
+                    Rest.ConnectWithTimeout<ITreasurerApi>(address, TreasurerJson.Default, timeout, MaxAnswerBytes);
+                return await work(new BankCall(admin, page, stopping, address, attempt));
+            },
+            "It may be stopped, or be a standby.", timeout);
 
-    private ApiException Translate(Exception error, string? refusal)
+    private ApiException Translate(Exception error, string? refusal, WriteAttempt attempt)
     {
-        if (error is CliException { InnerException: ApiException { Status: >= 400 and < 500 and not 403 } midway })
+        if (attempt.Outcome != WriteOutcome.NotApplied
+            && (error is CliException ? error.InnerException : error) is ApiException { Status: < 500 })
         {
             log.Failed(error.Message);
-            return Refuse($"{Reword(midway, refusal) ?? midway.Message} Some rows may be deposited already. Checking "
-                + "the same file again shows which.");
+            return Refuse(
+                "the bank has stopped this list. Some rows may be deposited already. Check the same file again, which "
+                    + "shows them.",
+                attempt.Outcome);
         }
 
+        error = error is CliException { InnerException: ApiException { Status: not 403 } first } ? first : error;
         if (error is not ApiException { Status: >= 400 and < 500 } refused)
         {
             log.Failed(error.Message);
@@ -119,6 +135,6 @@ internal sealed class AdminLink(
         }
 
         log.Failed(error.Message);
-        return Refuse(words);
+        return Refuse(words, refused.Outcome);
     }
 }

@@ -1,22 +1,23 @@
 using System.Text.Json;
+using Blockchain.Cli.Treasurer.Downloads;
+using Blockchain.Cli.Treasurer.Sheets;
 using Blockchain.Commands.Settings;
+using Blockchain.Core;
+using Blockchain.Core.Ledger;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 
 namespace Blockchain.Cli.Treasurer;
 
-/// <summary>The columns and payers that the treasurer has chosen. Payers, such as IBANs, are private, so they are kept
+/// <summary>The formats, payers and decisions of the treasurer. Payers, such as IBANs, are private, so they are kept
 /// here and never in the ledger. Use it for one request at a time.</summary>
 internal sealed class DownloadMemory(string path)
 {
-    private const int Format = 1;
+    private const int Format = 2;
     private const int MaxLayouts = 20;
-
-    // They go to the bank with each download, within its limit for a request.
-    private const int MaxChoiceCharacters = 1_000_000;
-
-    public RowChoices Choices => Read().Choices;
+    private const int MaxDecisions = 50_000;
+    private const int MaxBytes = 16 << 20;
 
     /// <exception cref="IntegrityException">The file is damaged.</exception>
     public static DownloadMemory Load(string folder)
@@ -26,48 +27,14 @@ internal sealed class DownloadMemory(string path)
         return memory;
     }
 
-    /// <summary>Reads a download with the columns that were chosen for the same headings, or else with none.</summary>
-    public UploadedSheet Recognize(string text) =>
-        (from layout in Read().Layouts
-         let sheet = new UploadedSheet(text, ListLayout.Deposits, layout.Choices)
-         where sheet.IsReadable && sheet.Headings == layout.Headings
-         select sheet).FirstOrDefault() ?? new UploadedSheet(text, ListLayout.Deposits, ColumnChoices.None);
-
-    public void Remember(UploadedSheet sheet)
-    {
-        StoredDownloads stored = Read();
-        IEnumerable<StoredLayout> others = stored.Layouts.Where(layout => layout.Headings != sheet.Headings);
-        Save(stored with { Layouts = [new(sheet.Headings, sheet.Choices), .. others.Take(MaxLayouts - 1)] });
-    }
-
-    /// <summary>Rows without a payer have nothing in common, so each needs a choice of its own.</summary>
-    /// <exception cref="ApiException">There are too many.</exception>
-    public void Remember(RowChoices chosen)
-    {
-        StoredDownloads stored = Read();
-        RowChoices all = new(Merge(chosen.Payers, stored.Choices.Payers), Merge(chosen.Rows, stored.Choices.Rows));
-        if (all.Payers.Concat(all.Rows).Sum(each => each.Key.Length + each.Value.Length) > MaxChoiceCharacters)
-        {
-            throw AdminLink.Refuse(
-                "the page cannot remember so many payers. Check the Payer column, or ask your operator.");
-        }
-
-        Save(stored with { Choices = all });
-    }
-
-    private static Dictionary<string, string> Merge(
-        Dictionary<string, string> newer, Dictionary<string, string> older) =>
-        newer.Concat(older).Where(each => each is { Key: not "", Value: not null }).DistinctBy(each => each.Key)
-            .ToDictionary();
-
     // Read for each use, because a restore may bring the file back while the page runs.
-    private StoredDownloads Read()
+    public StoredDownloads Read()
     {
         try
         {
             return File.Exists(path)
-                ? VersionedJson.Parse(File.ReadAllText(path), PageJson.Default.StoredDownloads, Format, path)
-                : new StoredDownloads(Format, [], new RowChoices([], []));
+                ? VersionedJson.Parse(File.ReadAllText(path), PageJson.Default.StoredDownloads, 1, Format, path)
+                : new StoredDownloads(Format, [], new StoredChoices([], []));
         }
         catch (IntegrityException damage)
         {
@@ -76,11 +43,80 @@ internal sealed class DownloadMemory(string path)
         }
     }
 
-    private void Save(StoredDownloads next) => DurableFile.Replace(
-        path, JsonSerializer.SerializeToUtf8Bytes(next, PageJson.Default.StoredDownloads), isPrivate: true);
+    /// <summary>Reads a download in the format that was chosen for the same headings, or else as it seems to be.
+    /// </summary>
+    public UploadedSheet Recognize(string text) =>
+        (from layout in Read().Layouts
+         from choices in new[] { layout.Choices, layout.Choices with { HeadingLine = null } }.Distinct()
+         let sheet = TryRead(text, choices)
+         where sheet is { IsReadable: true } && sheet.Headings == layout.Headings
+         select sheet).FirstOrDefault() ?? UploadedSheet.Propose(text);
+
+    public void Remember(string headings, ColumnChoices choices)
+    {
+        StoredDownloads stored = Read();
+        IEnumerable<StoredLayout> others = stored.Layouts.Where(layout => layout.Headings != headings);
+        Save(stored with { Layouts = [new(headings, choices), .. others.Take(MaxLayouts - 1)] });
+    }
+
+    /// <summary>The oldest decisions make room for new ones.</summary>
+    /// <exception cref="ApiException">A change is malformed, or there are too many.</exception>
+    public void Remember(MemoryChanges changes)
+    {
+        (Dictionary<string, string?> payers, Decision[] decisions) = (changes.Payers ?? [], changes.Decisions ?? []);
+        if (!payers.Values.All(each => each is null or Payers.Ask || ClientName.IsValid(each))
+            || payers.Keys.Any(payer => payer.Length > CsvRecords.MaxCellLength) || !decisions.All(IsValid))
+        {
+            throw AdminLink.Refuse("choose members from the list, and give each a positive amount.");
+        }
+
+        StoredDownloads stored = Read();
+        HashSet<string> changed = [.. payers.Keys.Select(Payers.FormOf)];
+        IEnumerable<(string, string)> accounts = stored.Choices.Payers
+            .Where(each => !changed.Contains(Payers.FormOf(each.Key))).Select(each => (each.Key, each.Value))
+            .Concat(payers.Where(each => each is { Key: not "", Value: not null }).Select(e => (e.Key, e.Value!)));
+        IEnumerable<Decision> kept = (stored.Decisions ?? []).Concat(decisions).GroupBy(each => each.Id)
+            .Select(versions => versions.Last()).TakeLast(MaxDecisions);
+        IEnumerable<FirstDay> days = new[] { changes.FirstDay }.OfType<FirstDay>().Concat(stored.FirstDays ?? []);
+        Save(stored with
+        {
+            Choices = stored.Choices with { Payers = accounts.ToDictionary() },
+            Decisions = [.. kept],
+            Revision = stored.Revision + (decisions is [] ? 0 : 1),
+            FirstDays = [.. days.DistinctBy(each => each.Imported)],
+        });
+    }
+
+    private static UploadedSheet? TryRead(string text, ColumnChoices choices)
+    {
+        try
+        {
+            return new UploadedSheet(text, ListLayout.Deposits, choices);
+        }
+        catch (InvalidDataException)
+        {
+            return null;
+        }
+    }
+
+    private static bool IsValid(Decision? decision) => decision is not null
+        && new[] { decision.Ties, decision.Returns, decision.Seen }.All(ids => ids?.Contains(null) != true)
+        && (decision.Shares ?? []).All(share => share is { Amount: > 0 and <= Limits.AmountMinor / 100 }
+            && share.Amount % 0.01m == 0 && (share.Account is Payers.LeftOut || ClientName.IsValid(share.Account)));
+
+    private void Save(StoredDownloads next)
+    {
+        byte[] json =
+            JsonSerializer.SerializeToUtf8Bytes(next with { Version = Format }, PageJson.Default.StoredDownloads);
+        if (json.Length > MaxBytes)
+        {
+            throw AdminLink.Refuse("the page cannot remember so much. Forget some payers, or ask your operator.");
+        }
+
+        // The bank takes a backup after each change.
+        if (!File.Exists(path) || !File.ReadAllBytes(path).AsSpan().SequenceEqual(json))
+        {
+            DurableFile.Replace(path, json, isPrivate: true);
+        }
+    }
 }
-
-/// <param name="Layouts">The latest first.</param>
-internal sealed record StoredDownloads(int Version, StoredLayout[] Layouts, RowChoices Choices);
-
-internal sealed record StoredLayout(string Headings, ColumnChoices Choices);

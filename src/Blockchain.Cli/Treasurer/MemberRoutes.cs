@@ -1,7 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json;
 using Blockchain.Bank.Admin;
 using Blockchain.Cli.Ledgers;
+using Blockchain.Cli.Treasurer.Sheets;
 using Blockchain.Client.AccountPage;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
@@ -25,8 +27,7 @@ internal sealed class MemberRoutes(AdminLink link, TreasurerLog log)
             (SheetAnswer columns, MemberReview? review) =
                 await sheet.ReviewAsync(() => bank.Page.ReviewMembersAsync(body, bank.Stopping));
             ImportRowDto[] ready = Array.FindAll(review?.Rows ?? [], row => row.Status == RowStates.Ready);
-            string? digest =
-                review is null ? null : UploadedSheet.DigestOf(review.Findings, [.. ready.Select(TermsOf)]);
+            string? digest = ready is [] ? null : DigestOf(review!.Findings, ready);
             if (digest is null || digest != request.Reviewed)
             {
                 return new ImportAnswer(columns, review, digest, IsBooked: false);
@@ -86,7 +87,14 @@ internal sealed class MemberRoutes(AdminLink link, TreasurerLog log)
         {
             CloseBody body = new(request.Account) { Strict = false };
             BookingDto plan = await bank.Admin.CloseAsync(body with { DryRun = true }, bank.Stopping);
-            string[] doubts = CloseCommand.ConsequencesOf(plan);
+            MoneyAccount[] accounts = (await bank.Page.GetMoneyAsync(bank.Stopping)).Accounts;
+            string[] doubts =
+            [
+                .. accounts.Where(each => each.Name == plan.Name && each.Payers > 0).Select(each =>
+                    $"{each.Name} collects dues from {each.Payers} of the members. That would end, and only they could "
+                        + "allow another account to collect"),
+                .. CloseCommand.ConsequencesOf(plan, namesBlocks: false),
+            ];
             if (!plan.Closed && (request.Reviewed is null || doubts.Except(request.Reviewed).Any()))
             {
                 return new OrderAnswer(plan, doubts, IsDone: false);
@@ -128,8 +136,16 @@ internal sealed class MemberRoutes(AdminLink link, TreasurerLog log)
             },
             cancellationToken);
 
-    private static (int, string) TermsOf(ImportRowDto row) =>
-        (row.Line, $"{row with { Id = 0 }} {string.Join(' ', row.Guardians)}");
+    /// <summary>Identifies the accounts that would be opened, and the warnings about them.</summary>
+    /// <returns>Null if nothing can be imported.</returns>
+    private static string? DigestOf(ListFindings findings, ImportRowDto[] ready)
+    {
+        MemberReview terms = new(findings with { Notes = [] }, Array.ConvertAll(ready, row => row with { Id = 0 }));
+        return findings is { Conflicts: [], Errors: [] }
+            ? Convert.ToHexStringLower(
+                SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(terms, PageJson.Default.MemberReview)))
+            : null;
+    }
 
     private async Task<LinkAnswer> ReadLinkAsync(BankCall bank, string? account)
     {

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
-using Blockchain.Host.Csv;
+using Blockchain.Cli.Treasurer.Downloads;
+using Blockchain.Cli.Treasurer.Sheets;
 using Blockchain.Host.Http;
 
 namespace Blockchain.Cli.Treasurer;
@@ -17,8 +18,9 @@ internal sealed record FinalizeRequest(string Date, string Zone);
 
 /// <param name="Id">The browser makes it once for each deposit, and its idempotency key contains it.</param>
 /// <param name="Reviewed">The doubts that the treasurer has confirmed; null for a dry run.</param>
+/// <param name="Kind">"cash" or "transfer"; null only in an order that a browser has stored without one.</param>
 internal sealed record DepositOrder(
-    Guid Id, string Account, string Amount, string Date, string Memo, string[]? Reviewed);
+    Guid Id, string Account, string Amount, string Date, string Memo, string[]? Reviewed, string? Kind = null);
 
 /// <param name="Reviewed">As in <see cref="DepositOrder"/>.</param>
 internal sealed record CloseRequest(string Account, string[]? Reviewed);
@@ -27,36 +29,8 @@ internal sealed record CloseRequest(string Account, string[]? Reviewed);
 /// <param name="IsDone">Whether the ledger has it now.</param>
 internal sealed record OrderAnswer(BookingDto Booking, string[] Doubts, bool IsDone);
 
-/// <summary>What the treasurer says the columns mean, in the terms of <see cref="ListOptions"/>.</summary>
-/// <param name="Outgoing">The heading of a separate column for outgoing amounts.</param>
-/// <param name="ByPosition">Whether the file has no heading row.</param>
-internal sealed record ColumnChoices(
-    string[] Columns, string[] Where, string[] Ignore, string? DateOrder, string? Outgoing, bool ByPosition,
-    bool ShortensMemos = false)
-{
-    public static ColumnChoices None { get; } = new([], [], [], null, null, false);
-}
-
-/// <param name="Columns">Null to use those that are remembered for such a file.</param>
-/// <param name="Choices">They are remembered, so the page sends each only once.</param>
-/// <param name="Reviewed">The digest that the treasurer has confirmed; null for a dry run.</param>
-/// <param name="Original">If the page has converted the file to UTF-8: its bytes before that, which give the keys.
-/// </param>
-internal sealed record DownloadRequest(
-    byte[] File, ColumnChoices? Columns, RowChoices Choices, int[] Accepted, string? ExpectTotal, string? Reviewed,
-    byte[]? Original = null);
-
 /// <param name="Reviewed">As in <see cref="DownloadRequest"/>.</param>
 internal sealed record ImportRequest(byte[] File, ColumnChoices? Columns, string? Reviewed);
-
-/// <param name="Missing">The roles for which the treasurer must choose a column.</param>
-/// <param name="Error">Why the file cannot be read with these choices.</param>
-internal sealed record SheetAnswer(SheetColumn[] Columns, ColumnChoices Choices, string[] Missing, string? Error);
-
-/// <param name="Review">Null until the columns are known.</param>
-/// <param name="Digest">Identifies what confirming would book; null if it can book nothing.</param>
-/// <param name="IsBooked">Whether this request has booked it.</param>
-internal sealed record DownloadAnswer(SheetAnswer Sheet, DownloadReview? Review, string? Digest, bool IsBooked);
 
 /// <inheritdoc cref="DownloadAnswer"/>
 internal sealed record ImportAnswer(SheetAnswer Sheet, MemberReview? Review, string? Digest, bool IsBooked);
@@ -91,6 +65,10 @@ internal sealed record LeaverRequest(string Account);
 [JsonSerializable(typeof(OrderAnswer))]
 [JsonSerializable(typeof(DownloadRequest))]
 [JsonSerializable(typeof(DownloadAnswer))]
+[JsonSerializable(typeof(MemoryChanges))]
+[JsonSerializable(typeof(Dictionary<string, string>))]
+[JsonSerializable(typeof(DepositRowDto[]))]
+[JsonSerializable(typeof(MemberReview))]
 [JsonSerializable(typeof(ImportRequest))]
 [JsonSerializable(typeof(ImportAnswer))]
 [JsonSerializable(typeof(BookingProgress))]

@@ -1,3 +1,4 @@
+using Blockchain.Core.Bytes;
 using Microsoft.Extensions.Logging;
 
 namespace Blockchain.Cli.Treasurer;
@@ -11,8 +12,7 @@ internal sealed partial class TreasurerLog(ILogger logger, TimeProvider time)
 
     private long _deniedMinute;
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "The treasurer {Action}")]
-    public partial void Did(string action);
+    public void Did(string action) => WriteDid(Characters.Plain(action));
 
     public static string Shorten(string text) => text.Length <= MaxText ? text : $"{text[..MaxText]}...";
 
@@ -25,7 +25,10 @@ internal sealed partial class TreasurerLog(ILogger logger, TimeProvider time)
         }
     }
 
-    public void Failed(string cause) => WriteFailed(Shorten(cause));
+    public void Failed(string cause) => WriteFailed(Characters.Plain(Shorten(cause)));
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "The treasurer {Action}")]
+    private partial void WriteDid(string action);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "One or more requests in this minute had no valid key")]
     private partial void WriteDenied();

@@ -48,7 +48,7 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
             json.SerializerOptions.RespectNullableAnnotations = true;
             json.SerializerOptions.RespectRequiredConstructorParameters = true;
         });
-        builder.Services.AddHttpContextAccessor();
+        builder.Services.AddHttpContextAccessor().AddWriteOutcomes();
         WebApplication app = builder.Build();
         TreasurerLog log = new(app.Logger, TimeProvider.System);
         PageKey? runKey = options.Url is null ? new PageKey(TimeProvider.System) : null;
@@ -65,7 +65,7 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
         AdminLink bank = new(
             new LedgerFolder(options.Data.Bank), () => IsAdmitted(current.HttpContext!, runKey, access), log,
             app.Lifetime.ApplicationStopping);
-        MapBooks(app, new MoneyRoutes(bank, memory, log), new MemberRoutes(bank, log), new StatusRoutes(bank, log));
+        MapBooks(app, bank, new DownloadRoutes(bank, memory, log), log);
         try
         {
             Uri local = await WebListening.StartAsync(app, $"{options.Listen}", "--web", cancellationToken);
@@ -85,13 +85,15 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
         await app.DisposeAsync();
     }
 
-    private static void MapBooks(WebApplication app, MoneyRoutes money, MemberRoutes members, StatusRoutes status)
+    private static void MapBooks(WebApplication app, AdminLink bank, DownloadRoutes downloads, TreasurerLog log)
     {
+        (MemberRoutes members, StatusRoutes status) = (new(bank, log), new(bank, log));
         app.MapGet("/page/state", status.ReadAsync);
         app.MapPost("/page/finalize", status.FinalizeAsync);
-        app.MapPost("/page/deposit", money.DepositAsync);
-        app.MapPost("/page/download", money.DownloadAsync).WithMetadata(ListSize);
-        app.MapGet("/page/progress", money.ReadProgress);
+        app.MapPost("/page/deposit", new DepositRoute(bank, log).DepositAsync);
+        app.MapPost("/page/download", downloads.DownloadAsync).WithMetadata(ListSize);
+        app.MapPost("/page/payers", downloads.ChangePayersAsync);
+        app.MapGet("/page/progress", downloads.ReadProgress);
         app.MapPost("/page/import", members.ImportAsync).WithMetadata(ListSize);
         app.MapPost("/page/link", members.ReadLinkAsync);
         app.MapPost("/page/reinvite", members.ReinviteAsync);
@@ -153,12 +155,17 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
         if (fault is StoreFaultException or IntegrityException or UnauthorizedAccessException)
         {
             log.Failed(fault.Message);
-            fault = AdminLink.Refuse("the server cannot read or write its files. Ask your operator.");
+            fault = AdminLink.Refuse(
+                "the server cannot read or write its files. Ask your operator.", WriteOutcome.Unknown);
         }
 
         return fault is ApiException known ? ProblemOf(known) : null;
     }
 
-    private static IResult ProblemOf(ApiException error) =>
-        Problems.Of(error.Status, error.Type, error.Title, error.Message);
+    private static IResult ProblemOf(ApiException error)
+    {
+        var problem = Problems.Of(error.Status, error.Type, error.Title, error.Message);
+        problem.ProblemDetails.Extensions[WriteOutcomes.Field] = error.Outcome.Name();
+        return problem;
+    }
 }

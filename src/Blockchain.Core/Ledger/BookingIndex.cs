@@ -17,6 +17,7 @@ public sealed class BookingIndex
     private const long QuarterHourMs = 15 * 60_000;
     private readonly List<long> _firstOfEachQuarterHour = [];
     private readonly List<long> _accountOpenedMs = [];
+    private readonly List<long> _balancesImportedMs = [];
     private readonly List<(long Ms, int Account, string Text)> _displayNames = [];
     private readonly List<Segment> _segments = [];
     private readonly List<BookingTimes.Gap> _gaps = [];
@@ -36,6 +37,10 @@ public sealed class BookingIndex
     /// <summary>How many accounts were opened before a time. They are those with the lowest numbers.</summary>
     public int AccountsOpenedBefore(long untilMs) =>
         untilMs == long.MaxValue ? _accountOpenedMs.Count : _accountOpenedMs.FindLastIndex(time => time < untilMs) + 1;
+
+    /// <summary>When an account was opened, if that was in an import with opening balances; otherwise null.</summary>
+    internal long? FindOpeningBalance(int account) =>
+        _accountOpenedMs[account - 1] is var time && _balancesImportedMs.BinarySearch(time) >= 0 ? time : null;
 
     /// <summary>The last display name that each account set before a time; empty if it removed its name.</summary>
     public IReadOnlyDictionary<int, string> DisplayNamesBefore(long untilMs) => _displayNames
@@ -124,6 +129,11 @@ public sealed class BookingIndex
                 break;
             case ImportBlock { Terms: var terms }:
                 _displayNames.Add((time, terms.Account, terms.DisplayName));
+                if (terms.Debt != Money.Zero || accounts[terms.Account - 1].Balance != Money.Zero)
+                {
+                    _balancesImportedMs.Add(time);
+                }
+
                 break;
         }
     }
@@ -133,6 +143,7 @@ public sealed class BookingIndex
         snapshot.Value((LatestMs, LatestPayerMs));
         snapshot.Values(_firstOfEachQuarterHour);
         snapshot.Values(_accountOpenedMs);
+        snapshot.Values(_balancesImportedMs);
         snapshot.Values(_gaps);
         snapshot.Each(_segments, segment => segment.Save(snapshot));
         snapshot.Each(_displayNames, change =>
@@ -148,6 +159,7 @@ public sealed class BookingIndex
         (LatestMs, LatestPayerMs) = snapshot.Value<(long, long)>();
         snapshot.Values(_firstOfEachQuarterHour);
         snapshot.Values(_accountOpenedMs);
+        snapshot.Values(_balancesImportedMs);
         snapshot.Values(_gaps);
         snapshot.Each(() => _segments.Add(Segment.Load(snapshot)));
         snapshot.Each(() => _displayNames.Add((snapshot.Value<long>(), snapshot.Value<int>(), snapshot.Text())));

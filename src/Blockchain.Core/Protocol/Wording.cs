@@ -167,7 +167,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     public static string Of(SubmitFault fault) => fault switch
     {
         SubmitFault.NoAccount => "this client has no account yet. It gets one when the bank is reached.",
-        SubmitFault.SelfTransfer => "a client cannot pay itself. Specify another client.",
+        SubmitFault.SelfTransfer => "an account cannot pay itself. Choose another one.",
         SubmitFault.UnknownAccount =>
             "there is no such client. 'balance all' shows the clients.",
         SubmitFault.InvalidAmount => $"an amount must be from 0.01 to {new Money(Limits.AmountMinor)}.",

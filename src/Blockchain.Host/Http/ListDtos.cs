@@ -60,6 +60,11 @@ public sealed record DepositListBody(byte[] File, string? Date = null, bool Allo
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ExpectTotal { get; init; }
+
+    /// <summary>The first day whose money the opening balances do not include, as YYYY-MM-DD. If omitted, a row is held
+    /// unless it is dated after their import.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? FirstDay { get; init; }
 }
 
 /// <summary>A list of deposits that has no errors; the members are those of <see cref="ImportDto"/>.</summary>
@@ -67,6 +72,9 @@ public sealed record DepositListDto(bool DryRun, DepositRowDto[] Rows, string To
 {
     /// <summary>Lines about unused columns that divide the rows into groups.</summary>
     public string[] Remarks { get; init; } = [];
+
+    /// <summary>How many deposits the ledger had when the list was checked.</summary>
+    public int DepositCount { get; init; }
 }
 
 /// <summary>One deposit of a list.</summary>
@@ -81,7 +89,13 @@ public sealed record DepositRowDto(
 
 /// <summary>Deposits to book in order.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record DepositBatchBody(DepositBody[] Deposits);
+public sealed record DepositBatchBody(DepositBody[] Deposits)
+{
+    /// <summary>How many deposits the caller knows of. If the ledger has another number, the batch is refused, because
+    /// its rows were not compared with all of them. Omitted for no check.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? DepositCount { get; init; }
+}
 
 /// <summary>The results of the first deposits of a batch, at least one. The others must be sent again.</summary>
 /// <param name="Results">Each has its account's balance after all of them.</param>

@@ -22,8 +22,9 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
     /// <inheritdoc cref="RowFilter.SumLeftOut"/>
     internal IEnumerable<string> LeftOut { get; private init; } = [];
 
-    /// <summary>Null only for a list that was not read from a file.</summary>
-    internal ListSource? Source { get; private init; }
+    /// <summary>The headings, and the derived key of each line; null only for a list that was not read from a file.
+    /// </summary>
+    internal (ListHeader Header, Dictionary<int, string> Keys)? Source { get; private init; }
 
     /// <summary>Reads a file.</summary>
     /// <exception cref="InvalidDataException">The file as a whole is unusable; the message says why.</exception>
@@ -37,8 +38,13 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         ListHeader header = HeaderSearch.Find(text, layout, options);
         (List<CsvRecord> titles, List<CsvRecord> all, List<CsvRecord> totals) = Split(text, header);
         RequireHeadings(header, titles, ledger);
+        if (layout == ListLayout.Deposits)
+        {
+            DecimalMarks.Resolve(all, header.Amount);
+        }
+
         RowReader reader = new(header, ledger, all);
-        (List<CsvRecord> kept, List<CsvRecord> declined) = ChosenPayers.Filter(header, reader, all);
+        List<CsvRecord> kept = RowFilter.Apply(header, all, reader.IsDamaged);
         List<CsvRecord> opposite = RowFilter.Opposite(header, all);
         bool checksTotals = kept.Count + opposite.Count >= all.Count;
         ILookup<bool, CsvRecord> byIsSkipped = kept.ToLookup(reader.HasNothingToPay);
@@ -83,7 +89,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         return new([.. results.OrderBy(row => row.Line)], [.. notes.OfType<string>()])
         {
             Columns = columns,
-            Source = new ListSource(header, reader, all, transfers, declined, totals),
+            Source = (header, reader.Keys),
             LeftOut = RowFilter.SumLeftOut(header, all),
             Returned = returns.Holds,
             Questions = all.Count == 0 ? CheckEmpty(header, titles, ledger) :
@@ -109,8 +115,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
                 $"line {row.Line} names an account, but '{FieldText.Excerpt(row[header.Amount])}' is not an amount.");
         }
 
-        if (MemberCells.ValueOf(header.Record[header.Amount]) is not null
-            && (header.Options.Choices is not null || NamesAccount(header.Record)))
+        if (MemberCells.ValueOf(header.Record[header.Amount]) is not null && NamesAccount(header.Record))
         {
             throw new InvalidDataException(
                 $"line {header.Line} is a transfer. Add a heading row above it, or choose the columns by position. "
@@ -118,7 +123,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         }
 
         bool NamesAccount(CsvRecord record) => record.Raw.Length > 0
-            && ledger.NameOf(ListHeader.OneLine(ChosenPayers.Apply(header, record)[header.Party])) is not null;
+            && ledger.NameOf(ListHeader.OneLine(record[header.Party])) is not null;
     }
 
     // If the position of the amounts holds text, the last row is taken for the headings, and the others for titles.
@@ -160,13 +165,13 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         string text, ListHeader header)
     {
         List<CsvRecord> titles = [], transfers = [], totals = [];
-        foreach (CsvRecord record in RowIds.Assign(header, CsvRecords.Read(text, header.Delimiter)))
+        foreach (CsvRecord record in CsvRecords.Read(text, header.Delimiter))
         {
             if (record.Line > header.Record.Line)
             {
-                bool isTotal = TotalRows.IsOne(header, record) && ChosenPayers.AdmitsTotal(header, record)
+                bool isTotal = TotalRows.IsOne(header, record)
                     && RowFilter.AdmitsTotal(header, record, !TotalRows.IsUnlabeled(header, record));
-                (isTotal ? totals : transfers).Add(isTotal ? record : ChosenPayers.Apply(header, record));
+                (isTotal ? totals : transfers).Add(record);
             }
             else if (record.Line < header.Record.Line && HeaderSearch.DeclaredDelimiter(record.Raw) is null)
             {

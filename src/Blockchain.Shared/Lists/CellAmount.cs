@@ -10,8 +10,11 @@ namespace Blockchain.Host.Csv;
 /// <param name="IsAmbiguous">Whether its only separator could mark either thousands or decimals.</param>
 internal readonly partial record struct CellAmount(string Plain, string Currency, bool IsAmbiguous)
 {
-    private const int MaxLength = 64;
-    private const string CurrencyPattern = $"(?<currency>[{FieldText.CurrencySigns}]|USD|EUR|GBP|CHF|JPY|INR)";
+    public const int MaxLength = 64;
+
+    // The cent signs would change the amount.
+    private const string CurrencyPattern =
+        @"(?<currency>[A-Z]{0,2}\$|[\p{Sc}-[¢￠]]|(?<code>[A-Z]{3})|zł|[Kk]r\.?|Kč|Ft|lei|Fr\.)";
 
     /// <summary>Null if the cell is not a number.</summary>
     public decimal? Value =>
@@ -27,7 +30,7 @@ internal readonly partial record struct CellAmount(string Plain, string Currency
     public static CellAmount Of(string cell)
     {
         if (IsPlain(cell) || cell.Length > MaxLength || Number().Match(cell) is not { Success: true } match
-            || match.Groups["currency"].Captures.Count > 1)
+            || match.Groups["currency"].Captures.Count > 1 || HasUnknownCode(match))
         {
             return new CellAmount(cell, string.Empty, false);
         }
@@ -41,8 +44,13 @@ internal readonly partial record struct CellAmount(string Plain, string Currency
             Ambiguous().IsMatch(match.Groups["number"].ValueSpan));
     }
 
+    // Before a number, a code such as RON may be a name.
+    private static bool HasUnknownCode(Match match) => match.Groups["code"] is { Success: true } code
+        && (Currencies.Of(code.Value) != code.Value
+            || (Currencies.IsWordlike(code.Value) && code.Index < match.Groups["number"].Index));
+
     [GeneratedRegex(
-        $@"^\s*{CurrencyPattern}?\s*\+?(?=[.,]?[0-9])(?<number>"
+        $@"^\s*(\+\s*{CurrencyPattern}?\s*|{CurrencyPattern}?\s*\+?)(?=[.,]?[0-9])(?<number>"
         + @"(?<whole>[0-9]*|[1-9][0-9]{0,2}(?<group>[.,'\u2019\p{Zs}])[0-9]{3}(?:\k<group>[0-9]{3})*)"
         + $@"(?:(?!\k<group>)[.,](?<decimals>[0-9]+))?)\s*{CurrencyPattern}?\s*\z")]
     private static partial Regex Number();

@@ -81,10 +81,14 @@ public static partial class CellDate
         return new DateStyle(order, shown is [var only] ? only : null);
     }
 
+    /// <summary>The values of <c>--date-order</c> with which some text is a date.</summary>
+    internal static string[] FittingOrders(string text) =>
+        [.. Orders.Keys.Where(order => Read(Separator().Replace(DayOf(text), "-"), Orders[order]) is not null)];
+
     private static string Explain(string text, string day, DateStyle style)
     {
         string cause = ShortYear().IsMatch(day) ? "has no four-digit year" : "is not a date";
-        string[] fitting = [.. Orders.Keys.Where(order => Read(Separator().Replace(day, "-"), Orders[order]) != null)];
+        string[] fitting = FittingOrders(text);
         string remedy = style.IsFromPage ? OrderMenu : $"add {Option} {string.Join(" or ", fitting)}";
         string option = fitting is [] ? "" : $", or {remedy}";
         return $"{FieldText.Excerpt(text)} {cause}. Write it as YYYY-MM-DD{option}.";

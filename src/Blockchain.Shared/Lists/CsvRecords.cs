@@ -9,15 +9,6 @@ namespace Blockchain.Host.Csv;
 /// <param name="Raw">Its text, quotes included.</param>
 internal sealed record CsvRecord(int Line, string[] Cells, string Raw, bool HasBadQuote)
 {
-    /// <summary>The cell that a chosen account has replaced; null in a list without choices.</summary>
-    public string? Payer { get; init; }
-
-    /// <summary>Identifies the row in every download that has it; empty in a list without choices.</summary>
-    public string Id { get; init; } = string.Empty;
-
-    /// <summary>What was chosen for it; null for nothing. See <see cref="ChosenPayers"/>.</summary>
-    public string? Choice { get; init; }
-
     /// <summary>A cell; empty if the record has none at this position.</summary>
     public string this[int column] => column >= 0 && column < Cells.Length ? Cells[column] : string.Empty;
 }
@@ -25,10 +16,40 @@ internal sealed record CsvRecord(int Line, string[] Cells, string Raw, bool HasB
 /// <summary>Splits text into RFC 4180 records.</summary>
 internal static class CsvRecords
 {
+    public const int MaxCellLength = 2_000;
+
+    private const int MaxColumns = 200;
+    private const int MaxCells = 3_000_000;
     private const int MaxRecordLength = 65_536;
 
-    /// <exception cref="InvalidDataException">A record is too long.</exception>
+    /// <exception cref="InvalidDataException">The text is beyond a limit. Empty cells do not count.</exception>
     public static IEnumerable<CsvRecord> Read(string text, char delimiter)
+    {
+        int cells = 0;
+        foreach (CsvRecord record in Parse(text, delimiter))
+        {
+            cells += record.Cells.Count(cell => cell.Length > 0);
+            string? excess = record.Cells.Skip(MaxColumns).Any(cell => cell.Length > 0)
+                    ? $"line {record.Line} has more than {MaxColumns} columns. Remove those that you do not need."
+                : Array.Exists(record.Cells, cell => cell.Length > MaxCellLength)
+                    ? $"line {record.Line} has an unclosed quote, or a cell of more than {MaxCellLength:N0} characters."
+                : cells > MaxCells ? $"it has more than {MaxCells:N0} cells. Split it."
+                : null;
+            yield return excess is not null ? throw new InvalidDataException(excess)
+                : record.Cells.Length > MaxColumns ? Cut(record)
+                : record;
+        }
+    }
+
+    /// <summary>For trying a delimiter. Records are cut to the limits, which the wrong one may exceed.</summary>
+    public static IEnumerable<CsvRecord> Sample(string text, char delimiter) => Parse(text, delimiter).Select(Cut);
+
+    private static CsvRecord Cut(CsvRecord record) => record with
+    {
+        Cells = [.. record.Cells.Take(MaxColumns).Select(cell => cell[..Math.Min(cell.Length, MaxCellLength)])],
+    };
+
+    private static IEnumerable<CsvRecord> Parse(string text, char delimiter)
     {
         bool hasBadQuote = false;
         using BoundedReader reader = new(text);

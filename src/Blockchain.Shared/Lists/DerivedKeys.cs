@@ -20,9 +20,7 @@ internal static class DerivedKeys
             : null);
 
     /// <summary>The key of each line that has an account and an amount. An account's rows are numbered by their
-    /// contents, so neither their order nor the way they name the account matters. On the treasurer's page, the prefix
-    /// identifies the file's bytes, and the number is the line, so that no choice shifts the keys of other rows.
-    /// </summary>
+    /// contents, so neither their order nor the way they name the account matters.</summary>
     /// <param name="records">Including those that a filter leaves out, so that it changes no key.</param>
     public static Dictionary<int, string> Assign(ListHeader header, List<CsvRecord> records, ListLedger ledger)
     {
@@ -44,10 +42,8 @@ internal static class DerivedKeys
                 .OrderBy(row => row.Amount)
                 .ThenBy(row => row.Record[header.Memo], StringComparer.Ordinal)
                 .ThenBy(row => string.Join('\0', others.Select(column => row.Record[column])), StringComparer.Ordinal)
-                .Select((row, index) => (row.Record.Line, $"{start}{account.Key}:{NumberOf(row.Record, index)}")))
+                .Select((row, index) => (row.Record.Line, $"{start}{account.Key}:{index + 1}")))
             .ToDictionary();
-
-        int NumberOf(CsvRecord record, int index) => header.Options.Choices is null ? index + 1 : record.Line;
     }
 
     /// <summary>Refuses rows whose keys may have shifted, because the file or the prefix was edited after a run.
@@ -105,8 +101,10 @@ internal static class DerivedKeys
         && rest.Count(':') == 1;
 
     /// <summary>The day, in UTC, on which a transfer or deposit was made.</summary>
-    public static DateOnly DateOf(Transfer transfer) =>
-        DateOnly.FromDateTime(DateTime.UnixEpoch).AddDays((int)Math.Clamp(transfer.UnixMs / DayMs, 0, MaxDays));
+    public static DateOnly DateOf(Transfer transfer) => DateOf(transfer.UnixMs);
+
+    public static DateOnly DateOf(long unixMs) =>
+        DateOnly.FromDateTime(DateTime.UnixEpoch).AddDays((int)Math.Clamp(unixMs / DayMs, 0, MaxDays));
 
     public static string DayOf(Transfer transfer) => $"{DateOf(transfer):O}";
 

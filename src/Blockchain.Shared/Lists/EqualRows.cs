@@ -16,9 +16,7 @@ internal sealed class EqualRows
     {
         _terms = header.Terms;
         Dictionary<int, string> keys = reader.Keys;
-
-        // With choices, a key has its row's line, and so cannot change places.
-        if (keys.Count == 0 || ledger.Keyed.Length == 0 || header.Options.Choices is not null)
+        if (keys.Count == 0 || ledger.Keyed.Length == 0)
         {
             return;
         }

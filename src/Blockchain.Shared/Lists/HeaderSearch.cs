@@ -5,6 +5,8 @@ namespace Blockchain.Host.Csv;
 /// <summary>Finds a list's delimiter and heading row.</summary>
 internal static class HeaderSearch
 {
+    public const string Delimiters = ",;\t|";
+
     private const int MaxTitleRows = 50;
 
     /// <param name="options">Null for a command that takes none.</param>
@@ -22,15 +24,22 @@ internal static class HeaderSearch
     public static ListHeader FindLikeliest(string text, ListLayout layout, ListOptions options)
     {
         ListSample[] samples = Read(text, layout, options);
+        ListSample table = MostRegular(samples);
+        int width = table.Records.Max(FilledCells);
         ListHeader likeliest = samples
             .SelectMany(sample => sample.Records.Select(record => new ListHeader(record, sample, layout, options)))
-            .MinBy(row => (row.Faults, row.Missing.Any() ? Rank(row) : default, row.UsesPositions))!;
-        if (!likeliest.UsesPositions)
+            .Where(row => row.Record.Line == (options.HeadingLine ?? row.Record.Line))
+            .MinBy(row =>
+                (row.Faults.Unknown, row.Missing.Any() ? Rank(row, table, width) : default, row.UsesPositions))
+            ?? throw new InvalidDataException($"line {options.HeadingLine} is not one of its first rows.");
+
+        // A limit explains more than the columns that were cut off would.
+        _ = CsvRecords.Read(text, likeliest.Delimiter).Take(MaxTitleRows).Count();
+        if (!likeliest.UsesPositions || options.HeadingLine is not null)
         {
             return likeliest;
         }
 
-        ListSample table = MostRegular(samples);
         ListHeader numbered = Numbered(table, layout, options);
         if (numbered.Faults.CompareTo(likeliest.Faults) > 0)
         {
@@ -69,16 +78,22 @@ internal static class HeaderSearch
 
         ListSample[] samples =
         [
-            .. (DeclaredDelimiter(text)?.ToString() ?? ",;\t|")
-                .Select(each => new ListSample(each, [.. CsvRecords.Read(text, each).Take(MaxTitleRows)]))
+            .. ((options.Delimiter ?? DeclaredDelimiter(text))?.ToString() ?? Delimiters)
+                .Select(each => new ListSample(each, [.. CsvRecords.Sample(text, each).Take(MaxTitleRows)]))
                 .Where(sample => sample.Records.Length > 0),
         ];
         return samples is [] ? throw new InvalidDataException($"it has no heading row. {layout.Rule}") : samples;
     }
 
-    // Among rows that lack roles, the likeliest has the most text, and comes first.
-    private static (int, int) Rank(ListHeader row) =>
-        (-row.Named.Count(column => MemberCells.ValueOf(row.Record[column]) is null), row.Record.Line);
+    // Among rows that lack roles, the likeliest spans the table, lacks the fewest, has the most text, and comes first.
+    private static (int, int, int, int) Rank(ListHeader row, ListSample table, int width) => (
+        row.Delimiter != table.Delimiter ? 3
+            : FilledCells(row.Record) < width || row.Record.Cells.Any(IsAmount) ? 2
+            : 1,
+        row.Faults.Missing, -row.Named.Count(column => MemberCells.ValueOf(row.Record[column]) is null),
+        row.Record.Line);
+
+    private static int FilledCells(CsvRecord record) => record.Cells.Count(cell => cell.Length > 0);
 
     public static bool IsAmount(string cell) => cell.Any(char.IsAsciiDigit) && MemberCells.ValueOf(cell) is not null;
 

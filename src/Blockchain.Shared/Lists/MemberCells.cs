@@ -99,6 +99,11 @@ internal static partial class MemberCells
     /// <summary>A cell without its sign.</summary>
     public static (CellAmount Amount, bool IsNegative) Signed(string cell)
     {
+        if (cell.Length > CellAmount.MaxLength)
+        {
+            return (CellAmount.Of(cell), false);
+        }
+
         string text = KeyForms.Visible(cell);
         return Dash().IsMatch(text) ? (CellAmount.Of("0"), false)
             : Negative().Match(text) is { Success: true } match && !text.Contains('+')

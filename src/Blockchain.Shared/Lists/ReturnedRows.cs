@@ -4,7 +4,7 @@ namespace Blockchain.Host.Csv;
 internal static class ReturnedRows
 {
     // A treasurer pays out, or books the payouts, once a month. A more distant withdrawal must not hide a return.
-    private const int MaxDaysFromPayout = 35;
+    public const int MaxDaysFromPayout = 35;
 
     /// <summary>Pairs each row of the opposite sign with at most one payment of the same account and amount.</summary>
     /// <param name="opposite">The rows that are left out for their sign.</param>
@@ -34,13 +34,10 @@ internal static class ReturnedRows
                 .OrderBy(pair => pair.Payment.Line),
         ];
         string? note = RowFilter.Note("lines read as payouts of withdrawals, and not as returns", payouts.Order());
-        RowHold[] holds = Array.ConvertAll(pairs, pair => Describe(pair.Payment.Line, pair.Return.Line, header));
+        RowHold[] holds = Array.ConvertAll(pairs, pair => Describe(pair.Payment.Line, pair.Return.Line));
         return (holds, note, opposite.SelectMany(AmountsOf).Any(amount => amount > 0));
 
-        // A return goes to the payer, whichever member the treasurer has chosen for a single row.
-        string? NameOf(CsvRecord row) => row.Payer is [_, ..] payer
-            ? ledger.NameOf(header.Options.Choices!.Payers.GetValueOrDefault(payer, "")) ?? $"payer {payer}"
-            : ledger.NameOf(row[header.Party].Trim());
+        string? NameOf(CsvRecord row) => ledger.NameOf(row[header.Party].Trim());
 
         (string?, decimal?) KeyOf(CsvRecord row) => (NameOf(row), Magnitude(row[header.Amount]));
 
@@ -49,16 +46,14 @@ internal static class ReturnedRows
             : outgoing.Value.Select(column => Magnitude(row[column])).Distinct();
     }
 
-    private static RowHold Describe(int payment, int back, ListHeader header)
+    private static RowHold Describe(int payment, int back) => new(
+        payment,
+        $"line {back} may be a reversal of this payment: it has the same account and amount, and is left out for its "
+            + "direction. If so, leave both lines in the file, and have the payment refunded if it is booked. If not, "
+            + $"remove line {back}.")
     {
-        string text = header.Options.Choices is null
-            ? $"line {back} may be a reversal of this payment: it has the same account and amount, and is left out for "
-                + "its direction. If so, leave both lines in the file, and have the payment refunded if it is booked. "
-                + $"If not, remove line {back}."
-            : $"line {back} may be a reversal of this payment, because it pays the same amount to the same payer. If "
-                + "so, neither row is booked. If this one is deposited already, the member gives it back.";
-        return new RowHold(payment, text) { Return = back };
-    }
+        Return = back,
+    };
 
     private static decimal? Magnitude(string cell) => MemberCells.ValueOf(cell) is { } value ? Math.Abs(value) : null;
 

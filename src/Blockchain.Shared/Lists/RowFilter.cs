@@ -15,9 +15,7 @@ internal static class RowFilter
         }
 
         List<CsvRecord> kept = records.FindAll(record => Matches(header, record) || isDamaged(record));
-
-        // The treasurer's page lists the rows that are left out, so a download with only those is no mistake.
-        return kept.Count > 0 || header.Options.Choices is not null
+        return kept.Count > 0
             ? kept
             : throw new InvalidDataException($"no row has the chosen values. {DescribeValues(header, records)}");
     }

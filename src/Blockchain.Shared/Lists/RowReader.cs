@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using Blockchain.Core;
-using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Terminal;
 
@@ -44,12 +42,7 @@ internal sealed partial class RowReader(ListHeader header, ListLedger ledger, Li
 
         string party = record[header.Party].Trim();
         string key = _keys.GetValueOrDefault(record.Line) ?? record[header.Key];
-        string whole = Breaks().IsMatch(record[header.Memo])
-            ? string.Join(' ', Breaks().Split(record[header.Memo]).Select(part => part.Trim(' ')).Where(p => p != ""))
-            : record[header.Memo];
-        string memo = header.Options.ShortensMemos && Characters.Count(whole) > Limits.MemoCharacters
-            ? string.Concat(whole.EnumerateRunes().Take(Limits.MemoCharacters))
-            : whole;
+        string memo = JoinLines(record[header.Memo]);
         string? dateError = CellDate.Parse(record[header.Date], _dates, out DateOnly? date);
         if ((CheckFields(record, memo, out Money money) ?? dateError) is { } invalid)
         {
@@ -63,7 +56,7 @@ internal sealed partial class RowReader(ListHeader header, ListLedger ledger, Li
             _splitLines.Add(record.Line, splitQuestion);
         }
 
-        string? keyError = MangledKey().IsMatch(key)
+        string? keyError = IsMangled(key)
             ? $"the key {key} was rewritten by a spreadsheet. {FormatAsText}"
             : null;
         string? keyNote = DateKey().IsMatch(key) || KeyForms.Truncated(key) == key
@@ -78,7 +71,7 @@ internal sealed partial class RowReader(ListHeader header, ListLedger ledger, Li
         };
         (string? numberQuestion, string? numberNote) = CheckNumber(record, party);
         string? memoNote =
-            whole == record[header.Memo] ? null : "each line break or tab in the memo was replaced with a space.";
+            memo == record[header.Memo] ? null : "each line break or tab in the memo was replaced with a space.";
         return new ListRow(record.Line, entry, splitError ?? keyError, Join(splitQuestion, numberQuestion))
         {
             Note = Join(keyNote, Join(memoNote, numberNote)),
@@ -131,6 +124,13 @@ internal sealed partial class RowReader(ListHeader header, ListLedger ledger, Li
             && $"{record[column]},{record[column + 1]}" is var joined
             && record.Raw.Contains(joined, StringComparison.Ordinal) && SplitAmount().IsMatch(joined);
 
+    public static string JoinLines(string memo) => Breaks().IsMatch(memo)
+        ? string.Join(' ', Breaks().Split(memo).Select(part => part.Trim(' ')).Where(part => part != ""))
+        : memo;
+
+    /// <summary>Whether a spreadsheet has rounded or replaced a long number.</summary>
+    public static bool IsMangled(string cell) => MangledKey().IsMatch(cell);
+
     public static string? Join(string? first, string? second) =>
         first is null || second is null ? first ?? second : $"{first} Also, {second}";
 
@@ -182,7 +182,7 @@ internal sealed partial class RowReader(ListHeader header, ListLedger ledger, Li
     }
 
     private bool IsTransfer(string line) => CsvRecords.Read(line, header.Delimiter)
-        .Any(record => CheckFields(ChosenPayers.Apply(header, record), string.Empty, out _) is null);
+        .Any(record => CheckFields(record, string.Empty, out _) is null);
 
     // A swallowed row may be invalid itself, so a delimited number is evidence enough.
     private bool HoldsPartOfRow(string memo) => memo.Contains('\n') && memo.Split('\n').Any(line =>

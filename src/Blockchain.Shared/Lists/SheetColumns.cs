@@ -7,7 +7,6 @@ namespace Blockchain.Host.Csv;
 /// <summary>The columns of a list as a page offers them, even while some roles have none.</summary>
 internal sealed class SheetColumns
 {
-    private const int MaxMenus = 100;
     private const int MaxValues = 12;
 
     private readonly ListHeader _found;
@@ -22,11 +21,14 @@ internal sealed class SheetColumns
         _records = new(() =>
         [
             .. CsvRecords.Read(text, header.Delimiter).Where(record => record.Line > header.Record.Line)
-                .Take(Limits.PendingTransfers),
+                .Take(Limits.PendingTransfers + 1),
         ]);
     }
 
     public ListHeader Header { get; }
+
+    /// <summary>Those below the headings, up to one more than a list may have.</summary>
+    public CsvRecord[] Records => _records.Value;
 
     /// <summary>The roles for which the user must choose a column.</summary>
     public string[] Missing =>
@@ -42,7 +44,7 @@ internal sealed class SheetColumns
         int width = _records.Value.Select(record => record.Cells.Length).Append(Header.Width).Max();
         return
         [
-            .. from column in Enumerable.Range(0, Math.Min(width, MaxMenus))
+            .. from column in Enumerable.Range(0, width)
                where Header.IsNamed(column) || _records.Value.Any(record => record[column].Trim().Length > 0)
                let role = Header.IsAmbiguous(column) ? null : Header.RoleOf(column)
                select new SheetColumn(

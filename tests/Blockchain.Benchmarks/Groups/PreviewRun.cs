@@ -92,13 +92,13 @@ internal static class PreviewRun
                     "columns": ["to=IBAN"], "where": [], "ignore": [], "dateOrder": null, "outgoing": null,
                     "byPosition": false
                 },
-                "choices": { "payers": {}, "rows": {} }, "accepted": [], "expectTotal": null, "reviewed": null
+                "changes": { "payers": {} }
             }
             """)!;
         body["file"] = Convert.ToBase64String(await File.ReadAllBytesAsync(file, cancel));
         for (int member = 0; member < Members; member++)
         {
-            body["choices"]!["payers"]![PayerOf(member)] = $"member{member}";
+            body["changes"]!["payers"]![PayerOf(member)] = $"member{member}";
         }
 
         (await http.PostAsJsonAsync(new Uri(url, "/page/download"), body, cancel)).EnsureSuccessStatusCode();

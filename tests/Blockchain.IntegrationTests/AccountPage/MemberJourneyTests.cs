@@ -105,7 +105,8 @@ public sealed class MemberJourneyTests(Chromium browser)
 
         await maria.ReviewPaymentAsync("bob", "1", "refused");
         await maria.OnAsync("Review this");
-        string problem = """{"detail": "the key was used for another payment."}""";
+        string problem =
+            """{"type": "urn:blockchain:problem:refused", "detail": "the key was used for another payment."}""";
         await maria.Page.RouteAsync("**/transfers", call => call.FulfillAsync(new() { Status = 422, Body = problem }));
         await maria.ConfirmAsync("This payment cannot be made");
         await maria.SeeAsync("The key was used for another payment.");

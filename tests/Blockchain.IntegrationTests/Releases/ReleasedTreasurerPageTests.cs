@@ -32,7 +32,7 @@ public sealed class ReleasedTreasurerPageTests(Chromium browser)
         await (encoding is null ? Task.CompletedTask : page.SelectAsync(("Encoding", encoding)));
         await page.PressAsync("Check the file");
 
-        await page.SeeAsync("5 rows: 1 left out, 4 deposited before.");
+        await page.SeeAsync("6 rows: 1 to withdraw, 1 left out, 4 deposited before.");
         (await page.Page.InnerTextAsync("main")).Should().ContainAll("Änne Müller", "45 € Beitrag");
         page.ExpectNoErrors();
     }

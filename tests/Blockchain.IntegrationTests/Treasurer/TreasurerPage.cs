@@ -29,12 +29,13 @@ internal static class TreasurerPage
     }
 
     public static async Task ReviewDepositAsync(
-        this PageDriver page, string member, string amount, string date, string memo)
+        this PageDriver page, string member, string amount, string date, string memo, string kind = "Cash")
     {
         await page.GoAsync("Money in", "Money in");
         await page.PressAsync("Enter one deposit");
         await page.ChooseAsync(member);
         await page.TypeAsync("Amount", amount);
+        await page.Page.GetByLabel(kind).CheckAsync();
         await page.Page.GetByLabel("Day received").FillAsync(date);
         await page.TypeAsync("Memo", memo);
         await page.PressAsync("Review");

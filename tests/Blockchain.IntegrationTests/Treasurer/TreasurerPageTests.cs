@@ -42,8 +42,9 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
         await StartAsync();
         await _page.ReviewDepositAsync("ann", "20,00", "2026-05-20", Markup);
         await LoseReplyAsync("deposit", Button("Confirm"));
+        (await Button("Change").CountAsync()).Should().Be(0, "a changed deposit would be booked beside this one");
         await RestartAsync();
-        await _page.PressAsync("See what happened");
+        await _page.PressAsync("Enter one deposit");
         await _page.OnAsync("Deposited");
         await _page.ReviewDepositAsync("ann", "20", "2026-05-20", "again");
         await _page.SeeAsync("ann already has a deposit of 20.00");
@@ -54,15 +55,16 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
         await _page.CheckDownloadAsync(Download);
         await LoseReplyAsync("download", Button("Deposit 1"));
         await firstTab.GetByRole(AriaRole.Button, new() { Name = "Deposit 1" }).ClickAsync();
-        await firstTab.GetByText("this step deposited nothing").WaitForAsync();
+        await firstTab.GetByText("the booking has stopped").WaitForAsync();
         await _page.Page.ReloadAsync();
         await _page.ChooseFileAsync(Download);
-        await _page.SeeAsync("2 rows: 2 deposited before.");
+        await _page.SeeAsync("3 rows: 1 to withdraw, 2 deposited before.");
 
         await _page.CheckDownloadAsync($"{Download}29.05.2026;__proto__;1,00;\n");
-        await _page.SeeAsync("3 rows: 1 ready, 2 deposited before.");
+        await _page.SeeAsync("4 rows: 1 to withdraw, 1 ready, 2 deposited before.");
+        await _page.Page.GetByLabel("Change line 2").ClickAsync();
         await _page.PressAsync("It is a further payment");
-        await _page.SeeAsync("3 rows: 2 ready, 1 deposited before.");
+        await _page.SeeAsync("4 rows: 1 to withdraw, 2 ready, 1 deposited before.");
         await _page.TypeAsync("Real money", "900");
         await _page.PressAsync("Deposit 31.00");
         await _page.SeeAsync("would not agree with the real money");
@@ -75,6 +77,32 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
             .Should().Equal("0.00", "81.00", "1200.50");
         (await _page.Page.Locator("main img").CountAsync()).Should().Be(0);
         _page.ExpectNoErrors();
+    }
+
+    [BrowserFact]
+    public async Task An_import_cannot_be_changed_while_a_proxys_error_leaves_it_in_doubt()
+    {
+        await StartAsync();
+        await _page.GoAsync("Members", "Members");
+        await _page.PressAsync("Add a member");
+        await _page.TypeAsync("Account name", "cy");
+        await _page.PressAsync("Review");
+        await _page.Page.GetByLabel("I have checked the warning").CheckAsync();
+        await _page.Page.RouteAsync(
+            "**/page/import",
+            async request =>
+            {
+                await request.FetchAsync();
+                await request.FulfillAsync(new() { Status = 408 });
+            },
+            new() { Times = 1 });
+
+        await _page.PressAsync("Open 1 account");
+
+        await _page.SeeAsync("may or may not be done");
+        (await _page.Page.Locator("form[inert]").CountAsync()).Should().Be(1);
+        await _page.PressAsync("Open 1 account");
+        await _page.SeeAsync("Every account here is open already.");
     }
 
     [BrowserFact]
@@ -122,17 +150,41 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
     {
         await StartAsync();
         await CheckAsync("money-in");
-        await _page.ReviewDepositAsync("ann", "20", "2026-05-03", Markup);
+        await _page.ReviewDepositAsync("ann", "20", "2026-05-02", Markup, "A transfer");
         await CheckAsync("deposit-review");
         await _page.PressAsync("Change");
         await CheckAsync("deposit");
-        await _page.TypeAsync("Amount", "30");
+        await _page.TypeAsync("Amount", "26");
         await _page.PressAsync("Review");
         await _page.ConfirmAsync("Deposited");
-        await ReviewDownloadAsync(CheckAsync);
+        await ChooseColumnsAsync(CheckAsync);
+        await _page.Page.GetByLabel("26.00 for ann").SelectOptionAsync(new SelectOptionValue { Index = 3 });
+        await CheckAsync("by-hand");
+        await _page.PressAsync("Continue");
+        await _page.SelectAsync(($"{Markup} & Son", "bob"));
+        await CheckAsync("payers");
+        await _page.PressAsync("Continue");
+        await _page.SeeAsync("The books have 26.00 for this row of 30.00.");
+        await CheckAsync("question");
+        await _page.PressAsync("The whole 30.00 is for ann");
         await _page.TypeAsync("Real money", "830.50");
-        await _page.PressAsync("Change");
+        await _page.SeeAsync("The books agree");
+        await _page.Page.GetByLabel("Change line 4").ClickAsync();
+        await _page.PressAsync("Split it");
+        await _page.SelectAsync(("Member 1 of line 4", "ann"), ("Member 2 of line 4", "club"));
+        await _page.TypeAsync("Amount 1 of line 4", "200,50");
+        await _page.TypeAsync("Amount 2 of line 4", "1000");
         await CheckAsync("download");
+        await _page.PressAsync("Save");
+        await _page.SeeAsync("ann: 200.50");
+        await _page.PressAsync("204.50");
+        await _page.SeeAsync("3 rows: 1 to withdraw, 2 deposited.");
+        await _page.GoAsync("Money in", "Money in");
+        await _page.PressAsync("Remembered payers");
+        await _page.SelectAsync(($"{Markup} & Son", "Forget this payer"));
+        await CheckAsync("remembered");
+        await _page.PressAsync("Save");
+        await _page.SeeAsync("No such payer is remembered.");
 
         await _page.GoAsync("Members", "Members");
         await CheckAsync("members");
@@ -185,15 +237,19 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
         await StartAsync();
     }
 
-    private async Task ReviewDownloadAsync(Func<string, Task>? look = null)
+    private async Task ChooseColumnsAsync(Func<string, Task>? look = null)
     {
         await _page.CheckDownloadAsync(Download);
         await _page.SeeAsync("What do the columns mean?");
         await (look?.Invoke("columns") ?? Task.CompletedTask);
         await _page.SelectAsync(("Day", "Date"), ("Payer", "Payer"), ("Sum", "Amount"), ("Text", "Memo"));
         await _page.PressAsync("Check the file");
+    }
+
+    private async Task ReviewDownloadAsync()
+    {
+        await ChooseColumnsAsync();
         await _page.SelectAsync(("__proto__", "ann"), ($"{Markup} & Son", "bob"));
-        await (look?.Invoke("payers") ?? Task.CompletedTask);
         await _page.PressAsync("Continue");
         await Button("Deposit 1").WaitForAsync();
     }

@@ -124,7 +124,7 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
             await File.WriteAllTextAsync(club.Office.Sub("bank.csv"), DownloadOf(rows, account));
             await club.RunAsync(
                 "admin", "deposit", "bank.csv", "--column", "to=Account", "--column", "amount=Betrag", "--column",
-                "date=Buchungstag", "--sign", "positive", "--key", month, "--strict");
+                "date=Buchungstag", "--sign", "positive", "--key", month, "--first-day", "2026-05-01");
         }
 
         async Task CollectAsync(string month, string[] names)
@@ -144,7 +144,7 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
             _bank.Office, "treasurer", "--web", $"127.0.0.1:{pagePort}", "--web-url", $"https://treasurer.test:{port}");
         _running.AddRange([page, await Nginx.StartAsync(_bank.Office, port, _bank.WebPort, pagePort), _bank]);
         await page.WaitForOutputAsync("page: ");
-        await _treasurer.OpenAsync((await _bank.RunAsync("treasurer", "invite")).Trim());
+        await _treasurer.OpenAsync((await _bank.RunAsync("treasurer", "invite")).Trim() + ").");
         await _treasurer.PressAsync("Sign in here");
         await _treasurer.OnAsync("Money in");
     }
@@ -178,6 +178,9 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
         await _treasurer.CheckDownloadAsync(DownloadOf(May) + string.Concat(Enumerable.Repeat($"{' ',999}\n", 1_100)));
         await _treasurer.SelectAsync(("Buchungstag", "Date"), ("IBAN", "Payer"), ("Betrag", "Amount"));
         await _treasurer.PressAsync("Check the file");
+        await _treasurer.PressAsync("are in the opening balances");
+        await _treasurer.Page.GetByLabel("First day of the books").FillAsync("2026-05-01");
+        await _treasurer.PressAsync("Use this day");
         await _treasurer.SelectAsync([.. Names[..10].Select(name => ($"DE-{name}", name))]);
         await _treasurer.PressAsync("Continue");
         await _treasurer.TypeAsync("Real money", "655");
@@ -185,7 +188,14 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
         await _treasurer.PressAsync("Deposit 300.00");
         await _treasurer.SeeAsync("Deposited 300.00.");
         await CollectAsync("may", Names[..11]);
-        await WithdrawAsync(_club, "400");
+        string link = (await _treasurer.Page.GetByLabel("Withdraw line 12").GetAttributeAsync("href"))!;
+        await _club.Page.EvaluateAsync("hash => location.hash = hash", new Uri(link).Fragment);
+        await _club.OnAsync("Withdraw a payout");
+        await _club.CheckOnPhoneAsync("payout");
+        await _club.PressAsync("Review");
+        await _club.ConfirmAsync("Withdrawn");
+        await _treasurer.PressAsync("Check the file");
+        await _treasurer.SeeAsync("10 deposited before, 1 withdrawn.");
     }
 
     private async Task KeepJuneAsync()
@@ -202,7 +212,7 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
         await _treasurer.CheckDownloadAsync(DownloadOf(June));
         await _treasurer.SelectAsync(("DE-kai", "kai"), ("DE-lea", "lea"), ("DE-mia", "mia"), ("DE-bob2", "ann"));
         await _treasurer.PressAsync("Continue");
-        await _treasurer.SeeAsync("13 rows: 12 ready, 1 deposited before.");
+        await _treasurer.SeeAsync("15 rows: 2 to withdraw, 12 ready, 1 deposited before.");
         await _treasurer.PressAsync("Deposit 320.00");
         await _treasurer.SeeAsync("Deposited 320.00.");
         await CorrectAsync();
@@ -220,15 +230,15 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
 
     private async Task CorrectAsync()
     {
-        await _treasurer.Page.GetByLabel("Change the member of line 14").ClickAsync();
+        await _treasurer.Page.GetByLabel("Change line 14").ClickAsync();
         await _treasurer.SelectAsync(("Member for line 14", "bob"));
         await _treasurer.Page.GetByLabel("Also for this payer").CheckAsync();
-        await _treasurer.PressAsync("Use this member");
-        await _treasurer.SeeAsync("ann has received 45.00 with this date");
+        await _treasurer.PressAsync("Save");
+        await _treasurer.SeeAsync("ann must give back 45.00");
         await _member.GoAsync("Overview", "ann");
         await _member.PressAsync("+45.00");
         await _member.PressAsync("Review");
-        await _member.ConfirmAsync("Paid");
+        await _member.ConfirmAsync("Given back");
         await _treasurer.PressAsync("Check the file");
         await _treasurer.PressAsync("Deposit 45.00");
         await _treasurer.SeeAsync("Deposited 45.00.");

@@ -74,11 +74,12 @@ public sealed class DepositBatchTests
         await site.AdminAsync("deposit", "ann", "1", "--key", "row1");
         await site.AdminAsync("close", "gone");
         using HttpClient http = Connect(site);
-        DepositSender sender = new(Rest.Over<IBankControl>(http, AdminJson.Default), new(), isConfirmed: false);
+        DepositRun run = new(Rest.Over<IBankControl>(http, AdminJson.Default), new(), isConfirmed: false);
 
-        (await sender.SendAsync(plan with { Rows = plan.Rows[..3] }, default)).Rows.Select(row => row.Status)
+        (await run.BookAsync(new([]), plan with { Rows = plan.Rows[..3] }, default)).Rows.Select(row => row.Status)
             .Should().Equal("SUCCESS", "DEPOSITED_BEFORE", "SUCCESS");
-        CliException stopped = await Assert.ThrowsAsync<CliException>(() => sender.SendAsync(plan, default));
+        CliException stopped =
+            await Assert.ThrowsAsync<CliException>(() => run.BookAsync(new([]), plan, default));
 
         stopped.Message.Should().Match("*stopped at line 6: the account of gone is closed*");
         (stopped.ExitCode, await site.BalancesAsync()).Should().Be((ExitCode.Failed, "ann 4.00, gone 0.00"));

@@ -57,7 +57,7 @@ public sealed class ExpectedTotalTests
         async Task<string[]> DepositAsync(params string[] total) => (await site.AdminAsync(
         [
             "deposit", site.PathOf("list.csv"), "--key", "may", "--sign", "+", "--where", "kind=dues",
-            "--expect-total", .. total,
+            "--first-day", "2020-05-01", "--expect-total", .. total,
         ])).Lines;
     }
 

@@ -34,7 +34,7 @@ public sealed class WebGuardTests : IAsyncLifetime
             $"{KeyProof.Header}: {(await issued.Content.ReadFromJsonAsync(WebJson.Default.ChallengeDto))!.Challenge}";
         string[] closed =
         [
-            AdminRoutes.Status, ITreasurerApi.Link, ITreasurerApi.Download, ITreasurerApi.Members, ITreasurerApi.Import,
+            AdminRoutes.Status, ITreasurerApi.Link, ITreasurerApi.Money, ITreasurerApi.Members, ITreasurerApi.Import,
             "/metrics", "/events", "/steps", "/openapi/v1.json", "/accounts/1/history",
         ];
 

@@ -1,6 +1,6 @@
 using Blockchain.Cli.Operations;
 using Blockchain.Cli.Treasurer;
-using Blockchain.Host.Http;
+using Blockchain.Cli.Treasurer.Downloads;
 using Blockchain.Open.Tests.Node;
 using Microsoft.Extensions.Time.Testing;
 
@@ -22,7 +22,7 @@ public sealed class AutomaticBackupTests
             () => Task.CompletedTask,
             bank.DepositAsync,
             () => site.AdminAsync("suspend", "alice"),
-            () => Task.Run(() => page.Remember(new RowChoices(new() { ["DE12"] = "alice" }, []))),
+            () => Task.Run(() => page.Remember(new MemoryChanges(new() { ["DE12"] = "alice" }))),
         ];
 
         foreach ((int before, Func<Task> change) in changes.Index())
@@ -40,7 +40,7 @@ public sealed class AutomaticBackupTests
         DownloadMemory startedEarly = DownloadMemory.Load(treasurer);
         await BankBackup.RestoreAsync(bank.Latest, site.Folder, null, default);
 
-        startedEarly.Choices.Payers.Should().Contain("DE12", "alice");
+        startedEarly.Read().Choices.Payers.Should().Contain("DE12", "alice");
         await site.StartBankAsync();
         site.Bank.Service.Policy.Suspended.Should().Equal("alice");
         (await site.BalancesAsync()).Should().Be("alice 11.00");

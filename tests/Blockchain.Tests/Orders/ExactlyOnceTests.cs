@@ -1,7 +1,8 @@
 using Blockchain.Bank.Admin;
 using Blockchain.Browser;
 using Blockchain.Cli.Operations;
-using Blockchain.Cli.Treasurer;
+using Blockchain.Cli.Treasurer.Downloads;
+using Blockchain.Cli.Treasurer.Sheets;
 using Blockchain.Client.AccountPage;
 using Blockchain.Core.Ledger;
 using Blockchain.Host;
@@ -153,13 +154,14 @@ public sealed class ExactlyOnceTests
             Columns = ColumnChoices.None with { Columns = list.Columns },
         };
         if ((await desk.SendAsync("POST /page/download", request)).Status != System.Net.HttpStatusCode.OK
-            || (await desk.CheckAsync(request)).Review is not { Findings: { Conflicts: [], Errors: [], Warnings: [] } })
+            || (await desk.CheckAsync(request)).Review is not { Warnings: [], ByHand: var byHand })
         {
             return false;
         }
 
+        await desk.DecideAsync(request, [.. byHand.Where(each => each.Proposal is null).Select(e => e.Elsewhere)]);
         return (await desk.BookAsync(request)).Review!.Rows.All(
-            row => row.Status is RowStates.Success or RowStates.DepositedBefore or DownloadStates.Total);
+            row => row.Status is RowStates.Success or RowStates.DepositedBefore or DownloadStates.Withdraw);
     }
 
     private static IEnumerable<string> ColumnsOf(string command, GeneratedList list) =>

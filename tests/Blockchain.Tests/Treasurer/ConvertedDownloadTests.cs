@@ -1,5 +1,5 @@
 using System.Text;
-using Blockchain.Cli.Treasurer;
+using Blockchain.Cli.Treasurer.Downloads;
 
 namespace Blockchain.Tests.Treasurer;
 
@@ -10,22 +10,23 @@ public sealed class ConvertedDownloadTests
 
     // Ledgers of 0.11.0 have these keys, and the memo as that release decoded it.
     [Theory]
-    [InlineData(1250, "Pøíspìvek", "download-9552203b99bd3a", "INVALID")]
-    [InlineData(1200, "Příspěvek", "download-77c569da3c7c73", "ann DEPOSITED_BEFORE")]
+    [InlineData(1250, "Pøíspìvek", "download-9552203b99bd3a")]
+    [InlineData(1200, "Příspěvek", "download-77c569da3c7c73")]
     public async Task The_keys_come_from_the_original_bytes_in_whichever_encoding_they_are_read(
-        int codePage, string firstMemo, string prefix, string stateWithRightMemo)
+        int codePage, string firstMemo, string prefix)
     {
         await using Desk desk = await Desk.StartAsync();
         byte[] original = (CodePagesEncodingProvider.Instance.GetEncoding(codePage) ?? Encoding.Unicode).GetBytes(May);
         DownloadRequest request =
             Desk.Download(May.Replace("Příspěvek", firstMemo), ("A1", "ann")) with { Original = original };
 
-        DownloadAnswer first = await desk.BookAsync(request);
+        await desk.BookAsync(request);
 
-        first.Review!.Rows.Should().ContainSingle().Which.Deposit!.Key.Should().Be($"{prefix}:ann:2");
+        (await desk.Site.Bank.Service.ReadAsync(bank => bank.Ledger.KeyedDeposits[0].PaymentKey, default))
+            .Should().Be($"{prefix}:ann:2");
         Desk.StatesOf(await desk.BookAsync(request)).Should().Equal("ann DEPOSITED_BEFORE");
         Desk.StatesOf(await desk.BookAsync(Desk.Download(May) with { Original = original }))
-            .Should().Equal(stateWithRightMemo);
+            .Should().Equal("ann DEPOSITED_BEFORE");
         (await desk.Site.BalancesAsync()).Should().Be("club 0.00, ann 30.00, bob 0.00");
     }
 }

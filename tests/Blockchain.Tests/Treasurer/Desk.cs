@@ -3,9 +3,10 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Blockchain.Cli.Treasurer;
+using Blockchain.Cli.Treasurer.Downloads;
+using Blockchain.Cli.Treasurer.Sheets;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
-using Blockchain.Host.Http;
 using Blockchain.Tests.Import;
 using Blockchain.Tests.Operations;
 using Microsoft.Extensions.Logging;
@@ -47,10 +48,17 @@ internal sealed class Desk : IAsyncDisposable
     }
 
     public static DownloadRequest Download(string csv, params (string Payer, string Account)[] payers) =>
-        new(Encoding.UTF8.GetBytes(csv), Columns, new RowChoices(payers.ToDictionary(), []), [], null, null);
+        new(Encoding.UTF8.GetBytes(csv), Columns, Changes: new(payers.ToDictionary(e => e.Payer, e => e.Account)!));
 
     public static string[] StatesOf(DownloadAnswer answer) =>
-        [.. answer.Review!.Rows.Select(row => $"{row.Deposit?.Name} {row.Status}".Trim())];
+    [
+        .. answer.Review!.Rows.Select(
+            row => $"{string.Join('+', (row.Shares ?? []).Select(each => each.Account))} {row.Status}".Trim()),
+    ];
+
+    /// <summary>What Change sends for a row. Without shares, it is left out.</summary>
+    public static Decision Change(DownloadRow row, params Share[] shares) =>
+        new(row.Id) { Shares = shares, Ties = row.Ties, Seen = row.Seen };
 
     public string Invite() => Invitation = Access.Invite().Split("#treasurer-")[1];
 
@@ -101,6 +109,37 @@ internal sealed class Desk : IAsyncDisposable
     /// <summary>Reviews a download, and confirms it if it has anything to book.</summary>
     public async Task<DownloadAnswer> BookAsync(DownloadRequest request) =>
         await CheckAsync(request with { Reviewed = (await CheckAsync(request)).Digest });
+
+    public Task<DownloadAnswer> DecideAsync(DownloadRequest request, params Decision[] decisions) =>
+        CheckAsync(request with
+        {
+            Changes = new(Decisions: decisions, Revision: DownloadMemory.Load(Folder).Read().Revision),
+        });
+
+    /// <summary>Presses a button of one row.</summary>
+    public async Task<DownloadAnswer> AnswerAsync(DownloadRequest request, int row, string label) => await DecideAsync(
+        request,
+        (await CheckAsync(request)).Review!.Rows[row].Answers.Should()
+            .ContainSingle(answer => answer.Label.StartsWith(label)).Which.Decisions);
+
+    /// <summary>Enters one deposit, whatever the page warns of.</summary>
+    public async Task<OrderAnswer> EnterAsync(string? kind, string account, string amount, string date)
+    {
+        DepositOrder order = new(Guid.NewGuid(), account, amount, date, "", Reviewed: null, kind);
+        string[] doubts = (await PostAsync<OrderAnswer>("deposit", order)).Doubts;
+        return await PostAsync<OrderAnswer>("deposit", order with { Reviewed = doubts });
+    }
+
+    /// <summary>Has a member give back all or a part of their latest deposit.</summary>
+    public async Task GiveBackAsync(string name, string amount = "")
+    {
+        long block = await Site.Bank.Service.ReadAsync(
+            bank => bank.Ledger.TryFind(
+                bank.Ledger.KeyedDeposits.Last(each => each.To == bank.Ledger.FindNamed(name)!.Id).Id,
+                out long index, out _) ? index : 0,
+            default);
+        await ActAsAsync(name, $"refund {block} {amount}");
+    }
 
     /// <summary>Runs a script as an unclaimed account.</summary>
     public async Task<string> ActAsAsync(string name, string script, int exit = 0)

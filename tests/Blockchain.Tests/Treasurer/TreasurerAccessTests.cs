@@ -20,7 +20,7 @@ public sealed class TreasurerAccessTests
     [
         "GET /page/state", "POST /page/finalize", "POST /page/deposit", "POST /page/download", "GET /page/progress",
         "POST /page/import", "POST /page/link", "POST /page/reinvite", "POST /page/limit", "POST /page/close",
-        "POST /page/revoke", "POST /page/statement",
+        "POST /page/revoke", "POST /page/statement", "POST /page/payers",
     ];
 
     [Fact]
@@ -110,18 +110,20 @@ public sealed class TreasurerAccessTests
         await ExpectAsync(desk, 401, OtherKey);
         await desk.RefuseAsync("link", new LinkRequest(new string('x', 1_000)));
         await desk.RefuseAsync("download", Desk.Download(Download, (new string('x', 1_000_001), "ann")));
+        await desk.RefuseAsync("download", Desk.Download(Download, ("DE1", "ann\nforged")));
+        await desk.RefuseAsync("link", new LinkRequest("ann\nforged"));
         await desk.BookAsync(Desk.Download(Download, ("DE1", "ann")));
         await desk.RestartAsync();
 
         string[] log = await File.ReadAllLinesAsync(Path.Combine(desk.Folder, "treasurer.log"));
         log.Count(line => line.Contains("no valid key")).Should().BeInRange(1, 2);
-        log.Should().OnlyContain(line => line.Length < 900 && !line.Contains("DE1"))
-            .And.ContainMatch("*assigned payers or rows to ann*").And.ContainMatch("*depositing 30.00 in 1 row*");
+        log.Should().OnlyContain(line => line.Length < 900 && !line.Contains("DE1") && !line.StartsWith("forged"))
+            .And.ContainMatch("*payers or rows, for ann*").And.ContainMatch("*depositing 30.00 from*");
     }
 
     [Theory]
     [InlineData("GET", ITreasurerApi.Link)]
-    [InlineData("POST", ITreasurerApi.Download)]
+    [InlineData("GET", ITreasurerApi.Money)]
     [InlineData("POST", ITreasurerApi.Members)]
     [InlineData("POST", ITreasurerApi.Import)]
     public async Task The_banks_routes_for_the_page_need_the_admin_credential(string method, string route)

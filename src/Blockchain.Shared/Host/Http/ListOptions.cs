@@ -28,11 +28,11 @@ public sealed record ListOptions(
     /// <summary>Whether messages name a page's controls, and not a command's options.</summary>
     internal bool IsFromPage { get; init; }
 
-    /// <summary>Null unless the list comes from the treasurer's page.</summary>
-    internal RowChoices? Choices { get; init; }
+    /// <summary>Null to take the one that splits the rows most evenly.</summary>
+    internal char? Delimiter { get; init; }
 
-    /// <summary>Whether the treasurer has chosen to cut memos at their limit.</summary>
-    internal bool ShortensMemos { get; init; }
+    /// <summary>Null to search for the headings.</summary>
+    internal int? HeadingLine { get; init; }
 
     internal static ListOptions None { get; } = new();
 }

@@ -35,10 +35,11 @@ public static class Rest
         Uri address, JsonSerializerContext types, KeyPair? self = null,
         Func<CancellationToken, Task<Uri>>? next = null) => Over<T>(Connect(address, self, next), types);
 
-    /// <summary>The same with another limit on the time of each call.</summary>
-    public static T ConnectWithTimeout<T>(Uri address, JsonSerializerContext types, TimeSpan? timeout)
+    /// <summary>The same with other limits on the time of each call, and on the size of its answer.</summary>
+    public static T ConnectWithTimeout<T>(
+        Uri address, JsonSerializerContext types, TimeSpan? timeout, int maxAnswerBytes = MaxAnswerBytes)
     {
-        HttpClient http = Connect(address, self: null, next: null);
+        HttpClient http = Connect(address, CreateHandler(address, null), next: null, eachAttempt: null, maxAnswerBytes);
         http.Timeout = timeout ?? OverallTimeout;
         return Over<T>(http, types);
     }
@@ -75,10 +76,10 @@ public static class Rest
 
     private static HttpClient Connect(
         Uri address, HttpMessageHandler transport, Func<CancellationToken, Task<Uri>>? next,
-        DelegatingHandler? eachAttempt)
+        DelegatingHandler? eachAttempt, int maxAnswerBytes = MaxAnswerBytes)
     {
         // In this order, a query is also repeated if its body is cut.
-        WholeAnswerHandler whole = new(MaxAnswerBytes) { InnerHandler = transport };
+        WholeAnswerHandler whole = new(maxAnswerBytes) { InnerHandler = transport };
         eachAttempt?.InnerHandler = whole;
         HttpMessageHandler handler = new RetryHandler { InnerHandler = eachAttempt ?? whole };
         return new HttpClient(next is null ? handler : new FollowHandler(next) { InnerHandler = handler })

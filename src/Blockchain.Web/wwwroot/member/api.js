@@ -4,6 +4,7 @@ import { mask } from "./names.js";
 import { explain } from "./words.js";
 
 const KEY = "access-key";
+const OWN_PROBLEM = "urn:blockchain:problem:";
 
 /** The status of a request that was meant for an account that is not open. */
 export const OTHER_ACCOUNT = 412;
@@ -30,10 +31,11 @@ export function explainOutage(cause) {
 
 /** A request that failed. */
 export class Failure extends Error {
-    /** @param {string} message @param {number} status 0 if there was no response. */
-    constructor(message, status) {
+    /** @param {string} message @param {number} status 0 if there was no response. @param {string} [outcome] */
+    constructor(message, status, outcome = "unknown") {
         super(message);
         this.status = status;
+        this.outcome = outcome;
     }
 
     /** Whether the client or the bank could not be reached. */
@@ -41,10 +43,19 @@ export class Failure extends Error {
         return this.status === 0 || this.status === 503;
     }
 
-    /** Whether it says nothing about the order, which this or an earlier request may have carried out. */
+    /** Whether this or an earlier request may have carried out the order. */
     get isUncertain() {
-        return this.status === 0 || this.status === 401 || this.status === OTHER_ACCOUNT || this.status >= 500;
+        return this.outcome !== "not-applied" || this.status === 401 || this.status === OTHER_ACCOUNT;
     }
+}
+
+/** The rule of WriteOutcomes.OfResponse. A status alone proves nothing, because a proxy can send any.
+ * @param {number} status @param {{ type?: unknown, outcome?: string }} problem */
+function outcomeOf(status, { type, outcome }) {
+    if (!String(type).startsWith(OWN_PROBLEM)) {
+        return "unknown";
+    }
+    return outcome ?? (status >= 400 && status < 500 && type !== `${OWN_PROBLEM}http` ? "not-applied" : "unknown");
 }
 
 /** @param {string} key */
@@ -85,12 +96,12 @@ export async function send(path, options = {}) {
     if (response.ok) {
         return content;
     }
-    const problem = await new Response(content).json().catch(() => ({}));
+    const problem = await new Response(content).json().catch(() => null) ?? {};
     throw new Failure(
         response.status === 503
             ? outage ?? "the bank is busy or cannot be reached. Check your internet connection, and try again."
             : explain(problem) || `the request failed with status ${response.status}.`,
-        response.status);
+        response.status, outcomeOf(response.status, problem));
 }
 
 /** @param {Blob} content @returns {Promise<any>} */

@@ -35,7 +35,7 @@ import { tellLost, tellState } from "./status.js";
 import { recoveryScreen, stoppedScreen } from "./stopped.js";
 import { isStorageBlocked } from "./storage.js";
 import { forgetCanceling } from "./stored.js";
-import { withdrawScreen } from "./withdraw.js";
+import { payoutScreen, withdrawScreen } from "./withdraw.js";
 
 /**
  * @typedef {import("./types.js").State} State
@@ -53,6 +53,7 @@ const SCREENS = new Map(Object.entries({
     guardians: guardiansScreen, ward: wardScreen, correct: correctScreen, lists: listsScreen, settings: settingsScreen,
     start: startScreen, "new-key": newKeyScreen, owed: owedScreen, algorithm: algorithmScreen, more: moreScreen,
     accounts: accountsScreen, withdraw: withdrawScreen, request: requestScreen, "paste-request": pasteRequestScreen,
+    payout: payoutScreen,
 }));
 
 /** @type {State | null} */

@@ -98,7 +98,7 @@ export function csvFile(help) {
             question.append(field("Encoding", encoding, HELP), sample);
         }
         const text = encoding.value ? decode(bytes, encoding.value) : null;
-        if (text === null || text.includes("\0")) {
+        if (text === null || /\0[^\0]/.test(text)) {
             show(sample, encoding.value !== "" && failure("the file is not in this encoding."));
             throw new Error("choose the file's encoding above, or save the file as CSV UTF-8.");
         }

@@ -30,8 +30,8 @@
  * The member's choices carry the draft as it is stored then, because another tab may have sent or canceled it.
  */
 
-/** @param {Fault} error */
-const isRefusal = error => error.isUncertain === false;
+/** An outage that has applied nothing may pass, so the order goes back to its review. @param {Fault} error */
+const isRefusal = error => error.isUncertain === false && error.status !== 503;
 
 /** @param {Draft} draft */
 const isSent = draft => draft.sentMs !== undefined || draft.status !== undefined;

@@ -55,13 +55,16 @@ const home = () => link("#/", "Back to overview");
 /** @param {Draft} draft @param {Payment} payment @param {boolean} isEarlier */
 function finished(draft, payment, isEarlier) {
     const unconfirmed = caveat(payment);
-    const verb = draft.route === "/withdrawals" ? "withdrawn" : isPayment(draft) ? "paid" : "done";
+    const verb = draft.route === "/withdrawals" ? "withdrawn" : draft.title === "correction" ? "given back"
+        : isPayment(draft) ? "paid" : "done";
     if (payment.status !== "SUCCESS") {
         const cause = { CANCELLED: "It was canceled.", LOST }[payment.status] ?? sentence(reason(payment.reason));
         return page(`Not ${verb}`, note("bad", cause, " No money has moved."),
             notice("plain", [unconfirmed]), summary(draft), actions(home()));
     }
-    const earlier = isRequest(draft) ? "This request was already paid from your account. It has not been paid again."
+    const earlier = isRequest(draft)
+        ? `This ${draft.payee ? "request" : "payout"} was already ${verb} from your account. It `
+            + `has not been ${verb} again.`
         : `This was already ${verb}. It has not been ${verb} again. You confirmed it on `
             + `${when(draft.sentMs ?? draft.createdMs)}. For a new ${draft.title}, enter it once more.`;
     const now = payment.kind === "CORRECTION" ? `${amount(payment.amount)} has been taken back from the account.`

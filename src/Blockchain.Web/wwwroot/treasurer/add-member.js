@@ -23,6 +23,9 @@ export function addScreen({ accounts }) {
             throw new Error("this account exists already. If you have just added it, that is done: see Members. Choose "
                 + "another name only for a different person.");
         }
+        if (!/^[\w.-]+$/.test(name.value.trim())) {
+            throw new Error("an account name has no spaces or accents. Put the full name under \"Display name\".");
+        }
         if (Boolean(collector.value) !== Boolean(allowance.value.trim())) {
             throw new Error("for dues, give both who may collect and how much.");
         }
@@ -34,7 +37,8 @@ export function addScreen({ accounts }) {
         return { file: await encode(new Blob([csvRow(Object.keys(row)), csvRow(Object.values(row))])), columns: null };
     }
 
-    const review = importer(request);
+    const review = importer(request, () => entry);
+    /** @type {HTMLElement} */
     const entry = form([
         field("Account name", name, "Letters without accents, digits and hyphens. It cannot be changed."),
         field("Display name (optional)", displayName),

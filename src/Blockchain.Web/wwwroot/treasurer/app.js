@@ -13,6 +13,7 @@ import { generalLinkScreen } from "./links.js";
 import { memberScreen } from "./member.js";
 import { membersScreen } from "./members.js";
 import { moneyInScreen } from "./money-in.js";
+import { payersScreen } from "./payers.js";
 import { invitation, signInScreen, signedOutScreen } from "./sign-in.js";
 import { statusScreen } from "./status.js";
 
@@ -20,7 +21,7 @@ import { statusScreen } from "./status.js";
 
 /** Each with the entry of the menu that it belongs to. @type {Map<string, [Screen, string]>} */
 const SCREENS = new Map([
-    ["deposit", [depositScreen, "#/"]], ["download", [downloadScreen, "#/"]],
+    ["deposit", [depositScreen, "#/"]], ["download", [downloadScreen, "#/"]], ["payers", [payersScreen, "#/"]],
     ["members", [membersScreen, "#/members"]], ["member", [memberScreen, "#/members"]],
     ["add", [addScreen, "#/members"]], ["import", [importScreen, "#/members"]],
     ["link", [generalLinkScreen, "#/members"]],

@@ -11,11 +11,13 @@ import { namer, partyOf } from "./accounts.js";
 import { NOT_SIGNED_IN, call } from "./api.js";
 
 /**
- * @typedef {{ id: string, account: string, amount: string, date: string, memo: string }} Order
+ * @typedef {{ id: string, account: string, amount: string, date: string, memo: string, kind?: string }} Order
  * @typedef {import("./types.js").OrderAnswer} OrderAnswer
  * @typedef {import("./types.js").Books} Books
  */
 
+/** @type {Record<string, string>} */
+const KINDS = { cash: "Cash", transfer: "A transfer to the group's real-world account" };
 const PREFIX = "deposit:";
 const RETRY = "Confirm again, or reload the page. This deposit is booked only once.";
 
@@ -38,7 +40,7 @@ const discardButton = order => action("Discard it", async () => {
 /** @param {Books} books @param {Order} order */
 const describe = ({ accounts }, order) => facts([
     ["Member", namer(accounts)(order.account)], ["Amount", typedAmount(order.amount)], ["Received", day(order.date)],
-    ["Memo", order.memo && quoted(order.memo)],
+    ["Paid as", KINDS[order.kind ?? ""]], ["Memo", order.memo && quoted(order.memo)],
 ]);
 
 /** @param {Books} books @param {HTMLElement} screen @param {Order} order @param {OrderAnswer} answer
@@ -55,8 +57,12 @@ function present(books, screen, order, { booking, doubts, isDone }, other) {
         return;
     }
 
+    const others = h("div", { class: "stack" }, other);
+
+    // Once it is sent, it cannot be changed or discarded before its result is known.
     async function confirm() {
         store(PREFIX + order.id, JSON.stringify(order));
+        others.remove();
         history.replaceState(null, "", `#/deposit/${order.id}`);
         const answer = await call("deposit", { ...order, reviewed: doubts }, RETRY);
         if (screen.isConnected) {
@@ -68,7 +74,7 @@ function present(books, screen, order, { booking, doubts, isDone }, other) {
         doubts.map(doubt => note("warn", doubt, " Confirm only if this is a further payment.")),
         form([hint(`The balance will be ${amount(booking.balance)}. You cannot take a deposit back; only the member `
             + "or their guardians can.")], doubts.length > 0 ? "Deposit it anyway" : "Confirm", confirm),
-        other));
+        others));
 }
 
 /** @param {Books} books @param {HTMLElement} screen @param {Order} order */
@@ -85,21 +91,23 @@ async function resume(books, screen, order) {
     }
 }
 
-/** @param {Books} books @param {string} id That of an unconfirmed deposit; empty for a new one. */
+/** No new deposit can be entered while another has no result.
+ * @param {Books} books @param {string} id That of an unconfirmed deposit; empty for a new one. */
 export async function depositScreen(books, id) {
     const screen = h("div");
-    const earlier = unconfirmedDeposits().find(order => order.id === id);
+    const earlier = unconfirmedDeposits().find(order => order.id === id) ?? unconfirmedDeposits()[0];
     if (earlier) {
         await resume(books, screen, earlier);
         return screen;
     }
     const member = picker("Member", "radio", books.accounts.map(partyOf));
     const [sum, date, memo] = [amountInput(), input({ type: "date", class: "short", required: true }), input()];
+    const kinds = Object.keys(KINDS).map(value => input({ type: "radio", name: "kind", required: true, value }));
 
     async function review() {
         const order = {
             id: crypto.randomUUID(), account: member.one().name, amount: amountIn(sum), date: date.value,
-            memo: memo.value.trim(),
+            memo: memo.value.trim(), kind: kinds.find(each => each.checked)?.value,
         };
         present(books, screen, order, await check(order), action("Change", async () => replace(screen, entry)));
     }
@@ -107,8 +115,9 @@ export async function depositScreen(books, id) {
     /** @type {HTMLElement} */
     const entry = page("One deposit", form([
         member.element, field("Amount", sum, "For example, 7.50"),
-        field("Day received", date,
-            "For a transfer, the date that your online banking shows. A download then recognizes it."),
+        h("fieldset", { class: "field kinds" }, h("legend", {}, "Paid as"),
+            kinds.map(each => h("label", { class: "check" }, each, KINDS[each.value]))),
+        field("Day received", date),
         field("Memo (optional)", memo, "Every member can read it. Up to 70 characters."),
     ], "Review", review));
     screen.append(entry);

@@ -1,145 +1,134 @@
-// The incoming rows of a download, and choosing their members.
+// The rows of a download, with their questions, and choosing whose money a row is.
+import { cents, money, normalizeAmount, sum } from "../amounts.js";
 import { count, h } from "../dom.js";
-import { day } from "../member/history.js";
-import { action, field, form, hint, input, section } from "../member/parts.js";
-import { amount, quoted } from "../member/words.js";
-import { accountOptions, namer } from "./accounts.js";
-import { paged } from "./findings.js";
+import { action, actions, field, form, input, note, section } from "../member/parts.js";
+import { amount, quoted, verbatim } from "../member/words.js";
+import { namer } from "./accounts.js";
+import { capital, paged } from "./findings.js";
+import { LEAVE_OUT, NOT_A_DEPOSIT, memberMenu } from "./payers.js";
 
 /**
  * @typedef {import("./types.js").DownloadRow} Row
  * @typedef {import("./types.js").Books} Books
- * @typedef {import("./download.js").Decisions} Decisions
- * @typedef {(step: import("./download.js").Step) => Promise<void>} Run
+ * @typedef {import("./download.js").Run} Run
+ * @typedef {(claim: import("./types.js").Decision, row: string) => void} OnLeave A link opens the account page.
  */
 
-const MAX_PAYERS = 50;
-
-/** Up to this position, the list is opened as far as the row that the treasurer has just changed. */
+/** Up to this position, a list is opened as far as the row that the treasurer has just changed. */
 const MAX_REOPENED = 1000;
 
-/** No account can have this name. */
-const NOT_A_DEPOSIT = "(none)";
-
-/** In the order in which rows without findings are shown. @type {Record<string, string>} */
+/** In the order in which the rows are shown. @type {Record<string, string>} */
 const STATUSES = {
-    INVALID: "with an error", DECLINED: "left out", READY: "ready", SUCCESS: "deposited", HELD: "skipped",
-    TOTAL: "read as a total", DEPOSITED_BEFORE: "deposited before",
+    QUESTION: "to decide", GIVE_BACK: "to give back", WITHDRAW: "to withdraw", READY: "ready", SUCCESS: "deposited",
+    LEFT_OUT: "left out", DEPOSITED_BEFORE: "deposited before", WITHDRAWN: "withdrawn",
 };
+const ORDER = Object.keys(STATUSES);
 
-/** @param {Books} books @returns {HTMLSelectElement} */
-const memberMenu = ({ accounts }) => h("select", {}, h("option", { value: "" }, "Choose…"), accountOptions(accounts),
-    h("option", { value: NOT_A_DEPOSIT }, "Not a deposit: leave it out"));
-
-/** @param {HTMLSelectElement} select */
-const chosenIn = select => select.value === NOT_A_DEPOSIT ? "" : select.value;
+/** @param {Row} row */
+const isOutgoing = row => row.amount?.startsWith("-") ?? false;
 
 /** @param {Row[]} rows */
 export function tally(rows) {
     const counts = Object.entries(STATUSES)
         .map(([status, text]) => ({ text, number: rows.filter(row => row.status === status).length }))
         .filter(({ number }) => number > 0).map(({ text, number }) => `${number} ${text}`);
-    return rows.length === 0 ? "No money came in." : `${count(rows.length, "row")}: ${counts.join(", ")}.`;
+    return rows.length === 0 ? "The file has no rows." : `${count(rows.length, "row")}: ${counts.join(", ")}.`;
 }
 
-/** Asks once for each payer, and for each row that has none.
- * @param {Books} books @param {Row[]} rows @param {Run} run */
-export function newPayers(books, rows, run) {
-    /** @type {Map<string | number, Row[]>} */
-    const groups = new Map();
-    for (const row of rows) {
-        const group = groups.get(row.payer || row.line) ?? [];
-        group.push(row);
-        groups.set(row.payer || row.line, group);
-    }
-    const asked = [...groups.values()].slice(0, MAX_PAYERS)
-        .map(group => ({ group, row: group[0], size: group.length, select: memberMenu(books) }));
+/** @param {Books} books @param {Row} row @param {Run} run */
+function sharesForm(books, { id, line, payer, amount: whole, ties, seen }, run) {
+    const total = cents(whole ?? "0");
+    const [list, always] = [h("div", { class: "stack" }), input({ type: "checkbox" })];
+    const lasting = payer && h("label", { class: "check" }, always, "Also for this payer's future rows");
+    /** @type {{ select: HTMLSelectElement, size: HTMLInputElement }[]} */
+    const parts = [];
 
-    // A payer whose rows are left out may bring a deposit next time, and is then asked about again.
+    function addPart() {
+        parts.push({ select: memberMenu(books, LEAVE_OUT), size: input({ inputmode: "decimal", class: "short" }) });
+        list.replaceChildren(...parts.flatMap(({ select, size }, at) => parts.length === 1
+            ? [field(`Member for line ${line}`, select), lasting]
+            : [field(`Member ${at + 1} of line ${line}`, select), field(`Amount ${at + 1} of line ${line}`, size)]));
+    }
+
     async function save() {
-        const answered = asked.filter(({ select }) => select.value);
-        if (answered.length === 0) {
-            throw new Error("choose a member for each payer.");
+        const chosen = parts.filter(({ select, size }) => select.value || size.value.trim());
+        const sizes = parts.length === 1 ? [money(total)] : chosen.map(({ size }) => normalizeAmount(size.value));
+        if (chosen.length === 0 || chosen.some(({ select }) => !select.value)) {
+            throw new Error("choose a member.");
         }
-        const lasting = answered.filter(({ row, select }) => row.payer && chosenIn(select));
+        const areAmounts = sizes.every(each => /^\d+(\.\d\d?)?$/.test(each) && cents(each) > 0n);
+        if (!areAmounts || sum(sizes.map(cents)) !== total) {
+            throw new Error(`give each member an amount, so that they add up to ${amount(money(total))}.`);
+        }
+        const shares = chosen.map(({ select }, at) =>
+            ({ account: select.value === NOT_A_DEPOSIT ? "" : select.value, amount: sizes[at] }));
+        const [{ account }] = shares;
         await run({
-            payers: lasting.map(({ row, select }) => [row.payer, chosenIn(select)]),
-            rows: answered.filter(each => !lasting.includes(each))
-                .flatMap(({ group, select }) => group.map(row => [row.id, chosenIn(select)])),
-        });
+            decisions: [{ id, ties, seen, shares: shares.some(each => each.account) ? shares : [] }],
+            payers: parts.length === 1 && always.checked && account ? { [payer]: account } : {},
+        }, id);
     }
 
-    return form([
-        hint("Each payer is remembered. For interest or a donation, choose the group's own account. Leave out a row "
-            + "that only moves the group's cash into its real-world account."),
-        asked.map(({ row, size, select }) => field(row.payer || `No payer (line ${row.line})`, select,
-            `${row.cells}${size > 1 ? ` (and ${count(size - 1, "more row")})` : ""}`)),
-        groups.size > asked.length && hint(`${count(groups.size - asked.length, "more payer")} will follow.`),
-    ], "Continue", save);
+    addPart();
+    return form([list], "Save", save, h("button", { type: "button", onclick: addPart }, "Split it"));
 }
 
-/** Its form is made when it is opened, because a menu of all members for every row would be slow.
- * @param {Books} books @param {Row} row @param {Row[]} rows @param {Decisions} decisions @param {Run} run */
-function changer(books, { line, id, payer }, rows, decisions, run) {
-    const details = h("details", {}, h("summary", { "aria-label": `Change the member of line ${line}` }, "Change"));
-    details.addEventListener("toggle", () => {
-        const [select, always] = [memberMenu(books), input({ type: "checkbox" })];
-        select.required = true;
-
-        async function change() {
-            decisions.accepted.clear();
-            const account = chosenIn(select);
-            const changed = rows.filter(row => row.id && (always.checked ? row.payer === payer : row.id === id));
-            await run({
-                payers: always.checked ? [[payer, account]] : [], rows: changed.map(row => [row.id, account]), line,
-            });
-        }
-
-        details.append(form([field(`Member for line ${line}`, select),
-            payer && h("label", { class: "check" }, always, "Also for this payer's other and future rows")],
-        "Use this member", change));
-    }, { once: true });
+/** What it offers is made when it is opened, because a menu of all members for every row would be slow.
+ * @param {Row} row @param {() => unknown[]} make */
+function changer({ line }, make) {
+    const details = h("details", {}, h("summary", { "aria-label": `Change line ${line}` }, "Change"));
+    details.addEventListener("toggle", () => details.append(h("div", { class: "stack" }, make())), { once: true });
     return details;
 }
 
-/** @param {Row} row @param {Decisions} decisions @param {Run} run */
-function acceptButton({ line }, { accepted }, run) {
-    const isAccepted = accepted.has(line);
-    return action(isAccepted ? "Skip it after all" : "It is a further payment: include it", () => {
-        accepted[isAccepted ? "delete" : "add"](line);
-        return run({ line });
-    });
+/** @param {Books} books @param {Row} row @param {OnLeave} onLeave */
+function withdrawLink({ site }, { id, line, payout }, onLeave) {
+    const path = payout && `#/payout/${payout.key}/${encodeURIComponent(payout.memo)}`;
+    return path && (site ? actions(h("a", {
+        class: "button", href: new URL(path, site).href, target: "_blank", rel: "noreferrer",
+        onclick: () => onLeave(payout.claim, id), "aria-label": `Withdraw line ${line}`,
+    }, "Withdraw")) : h("p", { class: "soft" }, "Withdraw it with the key ", verbatim(payout.key), "."));
 }
 
 /**
- * @param {Books} books @param {Row[]} rows @param {ReturnType<typeof import("./findings.js").sortFindings>} found
- * @param {Decisions} decisions @param {Run} run @param {number} [line] One that must be on the first page.
+ * @param {Books} books @param {Row[]} rows @param {Run} run @param {OnLeave} onLeave
+ * @param {string} [changed] The ID of a row that must be on its list's first page.
  */
-export function rowList(books, rows, found, decisions, run, line) {
-    const [nameOf, order] = [namer(books.accounts), Object.keys(STATUSES)];
-    const sorted = rows.map(row => ({ row, rank: found.rank(row.line) * order.length + order.indexOf(row.status) }))
-        .sort((a, b) => a.rank - b.rank).map(each => each.row);
+export function rowLists(books, rows, run, onLeave, changed) {
+    const nameOf = namer(books.accounts);
 
     /** @param {Row} row */
     function render(row) {
-        const { deposit, payer } = row;
-        const origin = deposit && [deposit.date && day(deposit.date), payer && [", from ", quoted(payer)]];
-        const state = `Line ${row.line}: ${STATUSES[row.status]}`;
+        const { status, shares = [] } = row;
+        const isOpen = status === "QUESTION" || status === "GIVE_BACK";
+        const answers = () =>
+            row.answers?.map(({ label, decisions }) => action(label, () => run({ decisions }, row.id)));
+        const hasShares = !isOutgoing(row) && row.amount !== null && row.date !== null;
+        const more = () => [status !== "QUESTION" && answers(), hasShares && sharesForm(books, row, run)];
         return [
-            h("div", { class: "line", tabindex: -1, "data-line": row.line },
-                h("span", { class: "what" }, deposit ? h("b", {}, nameOf(deposit.name)) : quoted(row.cells ?? ""),
-                    deposit?.memo && quoted(deposit.memo),
-                    h("span", { class: "soft" }, origin),
-                    h("span", { class: ["HELD", "INVALID", "DECLINED"].includes(row.status) ? "warn" : "soft" }, state)),
-                deposit && h("b", { class: "sum" }, amount(deposit.amount))),
-            found.beside(row.line), row.canAccept && acceptButton(row, decisions, run),
-            row.id && changer(books, row, rows, decisions, run),
+            h("div", { class: "line", tabindex: -1, "data-row": row.id, "data-line": row.line },
+                h("span", { class: "what" },
+                    shares.map(share => h("b", {}, share.account ? nameOf(share.account) : "Left out",
+                        shares.length > 1 && `: ${amount(share.amount)}`)),
+                    quoted(row.cells),
+                    h("span", { class: isOpen ? "warn" : "soft" }, `Line ${row.line}: ${STATUSES[status]}`)),
+                row.amount !== null && h("b", { class: "sum" }, amount(row.amount))),
+            row.text && (isOpen ? note("warn", capital(row.text)) : h("p", { class: "soft" }, capital(row.text))),
+            status === "QUESTION" && answers(), withdrawLink(books, row, onLeave),
+            (hasShares || (status !== "QUESTION" && row.answers)) && changer(row, more),
         ];
     }
 
-    const at = sorted.findIndex(row => row.line === line);
-    return rows.length > 0 && section("Money in",
-        rows.some(row => row.status === "HELD")
-            && hint("A skipped row is not deposited. That is right if an earlier download or deposit already has it."),
-        paged(sorted, render, at < MAX_REOPENED ? at + 1 : 0));
+    /** @param {string} title @param {(row: Row) => boolean} belongs */
+    function list(title, belongs) {
+        const own = rows.filter(belongs).sort((a, b) => ORDER.indexOf(a.status) - ORDER.indexOf(b.status));
+        const at = own.findIndex(row => row.id === changed);
+        return own.length > 0 && section(title, paged(own, render, at < MAX_REOPENED ? at + 1 : 0));
+    }
+
+    return [
+        list("To decide", row => row.status === "QUESTION"),
+        list("Money in", row => row.status !== "QUESTION" && !isOutgoing(row)),
+        list("Money out", row => row.status !== "QUESTION" && isOutgoing(row)),
+    ];
 }

@@ -1,110 +1,126 @@
 // Booking a download from the group's real bank. The server checks the whole file again for every step.
-import { cents, money, sum } from "../amounts.js";
+import { cents, money } from "../amounts.js";
 import { count, h } from "../dom.js";
-import { form, hint, note, page } from "../member/parts.js";
+import { day } from "../member/history.js";
+import { failure, field, form, hint, input, note, page } from "../member/parts.js";
 import { amount } from "../member/words.js";
 import { call } from "./api.js";
-import { newPayers, rowList, tally } from "./download-rows.js";
-import { acknowledgment, askAboutColumns, sortFindings } from "./findings.js";
-import { moneyOut } from "./money-out.js";
+import { byHand } from "./by-hand.js";
+import { rowLists, tally } from "./download-rows.js";
+import { acknowledgment, askAboutColumns, points, remarks } from "./findings.js";
+import { newPayers } from "./payers.js";
 import { withProgress } from "./progress.js";
+import { realMoney } from "./real-money.js";
 import { questionsOf, sheetForm } from "./sheet.js";
 
 /**
  * @typedef {import("./types.js").DownloadAnswer} DownloadAnswer
  * @typedef {import("./types.js").DownloadReview} DownloadReview
- *
- * @typedef {object} Decisions What the treasurer has said about one file.
- * @property {Set<number>} accepted The held rows to deposit anyway.
- * @property {Map<number, boolean>} settled Whether an outgoing row needs no withdrawal.
- * @property {string} realMoney
- *
- * @typedef {object} Step
- * @property {[string, string][]} [payers] Those to remember, each with its member.
- * @property {(string | null)[][]} [rows] The same for single rows, by their IDs.
- * @property {string | null} [reviewed] The digest to confirm.
- * @property {string | null} [expectTotal]
- * @property {number} [line] The row to return to.
+ * @typedef {{ payers?: Record<string, string>, decisions?: import("./types.js").Decision[],
+ *     firstDay?: import("./types.js").FirstDay }} Changes What the server is to remember.
+ * @typedef {(changes: Changes, row?: string) => Promise<void>} Run `row` is the ID of the row to return to.
+ * @typedef {{ reviewed: string, realMoney: string | null, total: string }} Confirmation
  */
 
 const ROLES = { to: "Payer", amount: "Amount", date: "Date", memo: "Memo", outgoing: "Money out" };
-const HELP = "You choose its columns once. The payer, such as an IBAN, stays private. Every member can read the memo, "
-    + "which has at most 70 characters.";
+const HELP = "You choose its columns once. The payer, such as an IBAN, stays private. Every member can read the first "
+    + "70 characters of the memo.";
 const FINAL = "You cannot take a deposit back; only the member or their guardians can.";
 const RETRY = "Check the same file again. It shows what is deposited, and no row is deposited twice.";
+const OUTDATED = "Something was decided since this review, here or elsewhere. Check whether your answer is in it.";
+const CHANGED = "The books have changed since your review, so the booking has stopped. Here is how they stand.";
 
-/** @returns {Decisions} */
-const undecided = () => ({ accepted: new Set(), settled: new Map(), realMoney: "" });
-
-/** @param {DownloadReview} review @param {string} status */
-const totalOf = ({ rows }, status) =>
-    sum(rows.filter(row => row.status === status).map(row => cents(row.deposit?.amount ?? "0")));
+/** @param {import("./types.js").FirstDay} firstDay @param {Run} run */
+function firstDayForm({ imported, day: first }, run) {
+    const date = input({ type: "date", class: "short", required: true, value: first, max: imported });
+    return h("details", {}, h("summary", {}, `Rows from before ${day(first)} are in the opening balances`),
+        form([field("First day of the books", date, `The balances were imported on ${day(imported)}. If they were `
+            + "older, give the first day whose money they do not include.")],
+        "Use this day", () => run({ firstDay: { imported, day: date.value } })));
+}
 
 /** @param {import("./types.js").Books} books */
 export function downloadScreen(books) {
     const [progress, result] = [h("div", { class: "stack" }), h("div", { class: "stack" })];
-    let decisions = undecided();
-    let version = 0;
+    const real = realMoney();
+    let [version, revision] = [0, 0];
     const chooser = sheetForm(ROLES, HELP, () => run({}), isNewFile => {
         version++;
-        decisions = isNewFile ? undecided() : { ...decisions, accepted: new Set() };
         result.replaceChildren();
+        if (isNewFile) {
+            real.reset();
+        }
     });
 
-    /** @param {Step} step */
-    async function run({ payers = [], rows = [], reviewed = null, expectTotal = null, line }) {
+    /** @param {Changes} changes @param {string} [row] @param {Confirmation} [confirmed] */
+    async function run(changes, row, confirmed) {
         const own = ++version;
 
         // A download's keys come from its own bytes, whichever encoding it is read in.
-        const body = {
-            ...await chooser.request(true), accepted: [...decisions.accepted], expectTotal, reviewed,
-            choices: { payers: Object.fromEntries(payers), rows: Object.fromEntries(rows) },
-        };
+        const body = { ...await chooser.request(true), changes: { ...changes, revision }, ...confirmed };
 
         // Nothing may be pressed on a review that is about to be replaced, and nothing may discard a booking's result.
-        [result.inert, chooser.element.inert] = [true, reviewed !== null];
-        const answer = await withProgress(progress, call("download", body, reviewed ? RETRY : undefined))
+        [result.inert, chooser.element.inert] = [true, confirmed !== undefined];
+        const answer = await withProgress(progress, call("download", body, confirmed && RETRY))
             .finally(() => result.inert = chooser.element.inert = false);
         if (own === version) {
-            present(answer, reviewed !== null, line);
+            present(answer, row, confirmed);
         }
     }
 
-    /** @param {DownloadAnswer} answer @param {DownloadReview} review @param {boolean} wasConfirmed
-     * @param {number} [line] */
-    function describe({ digest, isBooked }, review, wasConfirmed, line) {
-        const found = sortFindings(review.findings, review.rows);
-        const [ready, booked] = [totalOf(review, "READY"), totalOf(review, "SUCCESS")];
-        const out = moneyOut(books, review, cents(review.balances) + ready + booked, decisions);
-        const confirm = async () => run({ reviewed: digest, expectTotal: out.expectedTotal() });
-        const faulty = review.findings.errors.length;
+    /** A withdrawal is made on the account page, in another tab. @type {import("./download-rows.js").OnLeave} */
+    function checkOnReturn(claim, row) {
+        const check = (/** @type {Changes} */ changes) => result.hasChildNodes() && result.isConnected
+            && run(changes, row).catch(error => result.replaceChildren(failure(error)));
+        const claimed = check({ decisions: [claim] });
+        addEventListener("focus", async () => {
+            await claimed;
+            check({});
+        }, { once: true });
+    }
+
+    /** @param {DownloadAnswer} answer @param {DownloadReview} review @param {string} [row]
+     * @param {Confirmation} [confirmed] */
+    function describe({ digest, isBooked }, review, row, confirmed) {
+        const { rows, totals, firstDay } = review;
+        const total = amount(money(cents(totals.ready)));
+        const open = rows.filter(each => each.status === "QUESTION").length;
         return [
-            isBooked ? note("good", `Deposited ${amount(money(booked))}.`) : wasConfirmed && note("warn",
-                "The books have changed since your review, so this step deposited nothing. Here is how they stand."),
-            h("p", {}, tally(review.rows)), found.general, found.remarks,
-            faulty > 0 && hint(`Nothing can be deposited until ${count(faulty, "error is", "errors are")} corrected. `
-                + "You can cut long memos under Columns, and leave a row out under Change."),
-            rowList(books, review.rows, found, decisions, run, line), out.payouts, faulty === 0 && out.comparison,
-            digest && form([acknowledgment(review.findings), hint(FINAL)], `Deposit ${amount(money(ready))}`, confirm),
-            !digest && !isBooked && faulty === 0 && hint("There is nothing to deposit."),
+            confirmed && (isBooked ? note("good", `Deposited ${confirmed.total}.`) : note("warn", CHANGED)),
+            h("p", {}, tally(rows)), points("warn", "Is this what you meant?", review.warnings),
+            firstDay && firstDayForm(firstDay, run),
+            review.byHand.length > 0 && h("details", {},
+                h("summary", {}, `${count(review.byHand.length, "deposit")} entered by hand, without a row here`),
+                h("div", { class: "stack" }, byHand(review.byHand, rows, run))),
+            remarks(review.notes), rowLists(books, rows, run, checkOnReturn, row),
+            open > 0 ? hint(`Decide on ${count(open, "row")} above, and you can deposit the others.`) : [
+                real.section(totals),
+                digest ? form([acknowledgment(review), hint(FINAL)], `Deposit ${total}`,
+                    async () => run({}, undefined, { reviewed: digest, realMoney: real.read(), total }))
+                    : !isBooked && hint("There is nothing to deposit."),
+            ],
         ];
     }
 
-    /** @param {DownloadAnswer} answer @param {boolean} wasConfirmed @param {number} [line] The row to return to. */
-    function present(answer, wasConfirmed, line) {
+    /** @param {DownloadAnswer} answer @param {string} [row] @param {Confirmation} [confirmed] */
+    function present(answer, row, confirmed) {
         const { sheet, review } = answer;
-        const questions = questionsOf(sheet, review?.findings, ROLES);
-        const unknown = review?.rows.filter(row => row.status === "NEW_PAYER") ?? [];
-        const [title, content] = !review || questions.length > 0
-            ? ["What do the columns mean?", askAboutColumns(questions)]
+        const unmatched = review?.byHand.filter(each => !each.isAnswered) ?? [];
+        const unknown = review?.rows.filter(each => each.status === "NEW_PAYER") ?? [];
+        const [title, content] = !review ? ["What do the columns mean?", askAboutColumns(questionsOf(sheet, ROLES))]
+            : answer.isBooked ? ["Result", describe(answer, review, row, confirmed)]
+            : unmatched.length > 0 ? ["Which rows are booked already?", byHand(unmatched, review.rows, run)]
             : unknown.length > 0 ? ["Who paid?", newPayers(books, unknown, run)]
-            : [answer.isBooked ? "Result" : "Review", describe(answer, review, wasConfirmed, line)];
-        const isDoubtful = review?.findings.warnings.some(each => each.line === 0) ?? false;
-        const isGuessed = unknown.length > 0 && sheet.choices.columns.length === 0;
-        chooser.offer(sheet, questions.length > 0 || isDoubtful || isGuessed);
+            : ["Review", describe(answer, review, row, confirmed)];
+        chooser.offer(sheet, !review || (unknown.length > 0 && sheet.choices.columns.length === 0));
+        revision = review?.revision ?? revision;
         const heading = h("h2", { tabindex: -1 }, title);
-        result.replaceChildren(h("div", { class: "stack" }, heading, content));
-        (result.querySelector(`[data-line="${line}"]`) ?? heading).focus();
+        result.replaceChildren(h("div", { class: "stack" }, heading,
+            answer.isOutdated && note("warn", OUTDATED), content));
+
+        // After an answer, the next question comes first.
+        const next = row && review?.rows.find(each => each.status === "QUESTION")?.id || row;
+        (result.querySelector(`[data-row="${CSS.escape(next ?? "")}"]`) ?? heading).focus();
     }
 
     return page("Book a download", chooser.element, progress, result);

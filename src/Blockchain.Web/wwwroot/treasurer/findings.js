@@ -10,14 +10,20 @@ import { input, note } from "../member/parts.js";
 
 const PAGE = 100;
 
+/** A message may also start with an account's name, which keeps its case. */
+const FIRST_WORD = /^(the|this|line|it|its|a|no|each|column|ignored|left|lines|all|check|you|only|most) /;
+
 /** @param {string} text */
-const capital = text => text.replace(/^(the|this|line|it|a|no|each|column|ignored|left|lines|all) /,
-    word => word[0].toUpperCase() + word.slice(1));
+export const capital = text => text.replace(FIRST_WORD, word => word[0].toUpperCase() + word.slice(1));
 
 /** @param {Tone} tone @param {string} title @param {string[]} lines */
-const points = (tone, title, lines) => lines.length > 0 && note(tone, h("b", {}, title),
+export const points = (tone, title, lines) => lines.length > 0 && note(tone, h("b", {}, title),
     h("ul", { class: "points" }, lines.slice(0, PAGE).map(line => h("li", {}, capital(line)))),
     lines.length > PAGE && `And ${lines.length - PAGE} more.`);
+
+/** @param {string[]} lines */
+export const remarks = lines => lines.length > 0 && h("details", {}, h("summary", {}, "How the file was read"),
+    h("ul", { class: "points" }, lines.map(text => h("li", {}, capital(text)))));
 
 /** @param {string[]} questions */
 export const askAboutColumns = questions =>
@@ -61,8 +67,7 @@ export function sortFindings({ errors, warnings, notes }, rows) {
     return {
         general: [points("bad", "Correct this first.", wrong),
             points("warn", "Is this what you meant?", doubtful)],
-        remarks: other.length > 0 && h("details", {}, h("summary", {}, "How the file was read"),
-            h("ul", { class: "points" }, other.map(text => h("li", {}, capital(text))))),
+        remarks: remarks(other),
 
         /** Lower for a row that needs more attention. @param {number} line */
         rank: line => [...["bad", "warn", "plain"].map(tone => tones(line).some(each => each === tone)), true]
@@ -73,7 +78,7 @@ export function sortFindings({ errors, warnings, notes }, rows) {
     };
 }
 
-/** The browser does not submit a form until it is checked. @param {Findings} findings */
+/** The browser does not submit a form until it is checked. @param {{ warnings: unknown[] }} findings */
 export const acknowledgment = ({ warnings }) => warnings.length > 0
     && h("label", { class: "check" }, input({ type: "checkbox", required: true }),
         `I have checked the ${warnings.length === 1 ? "warning" : `${warnings.length} warnings`}`);

@@ -1,6 +1,7 @@
 // Importing a sheet of members. Adding one member uses the same review.
 import { cents, money, sum } from "../amounts.js";
 import { count, h } from "../dom.js";
+import { Failure } from "../member/api.js";
 import { form, hint, link, note, page } from "../member/parts.js";
 import { amount, named } from "../member/words.js";
 import { partyOf } from "./accounts.js";
@@ -62,8 +63,9 @@ function describe({ rows, findings }, { digest, isBooked }, confirm) {
 }
 
 /** @param {() => Promise<object>} request The file and its columns.
+ * @param {() => HTMLElement} entry The form that gives them.
  * @param {(sheet: import("./types.js").Sheet, needsAnswer: boolean) => void} [offer] Absent for a typed member. */
-export function importer(request, offer) {
+export function importer(request, entry, offer) {
     const [progress, result] = [h("div", { class: "stack" }), h("div", { class: "stack" })];
     let version = 0;
 
@@ -71,14 +73,22 @@ export function importer(request, offer) {
     async function run(reviewed) {
         const own = ++version;
         const body = { ...await request(), reviewed };
+        const wasOpen = !entry().inert;
+
+        // A form that was changed before the result is known would open a second account.
+        entry().inert = reviewed !== null;
         /** @type {ImportAnswer} */
-        const answer = await withProgress(progress, call("import", body, reviewed ? RETRY : undefined));
+        const answer = await withProgress(progress, call("import", body, reviewed ? RETRY : undefined)).catch(error => {
+            entry().inert &&= !(wasOpen && error instanceof Failure);
+            throw error;
+        });
+        entry().inert = false;
         if (own !== version) {
             return;
         }
         const { sheet, review } = answer;
-        const questions = questionsOf(sheet, review?.findings, ROLES);
-        offer?.(sheet, questions.length > 0 || Boolean(review?.findings.warnings.some(each => each.line === 0)));
+        const questions = [...questionsOf(sheet, ROLES), ...review?.findings.conflicts ?? []];
+        offer?.(sheet, questions.length > 0);
         for (const error of offer ? [] : review?.findings.errors ?? []) {
             error.line = 0;
         }
@@ -99,7 +109,8 @@ export function importer(request, offer) {
 }
 
 export function importScreen() {
-    const review = importer(() => chooser.request(), (sheet, needsAnswer) => chooser.offer(sheet, needsAnswer));
+    const review = importer(() => chooser.request(), () => chooser.element,
+        (sheet, needsAnswer) => chooser.offer(sheet, needsAnswer));
     /** @type {ReturnType<typeof sheetForm>} */
     const chooser = sheetForm(ROLES, HELP, review.check, review.reset);
     return page("Import a sheet", chooser.element, review.element);

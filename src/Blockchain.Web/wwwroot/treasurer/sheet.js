@@ -9,11 +9,22 @@ import { field, form, hint, input } from "../member/parts.js";
  * @typedef {import("./types.js").ColumnChoices} ColumnChoices
  */
 
-const FILTERS = "\"Only\" keeps the rows with that value. Use it for a column that tells credits from debits, or booked "
-    + "payments from pending ones. \"Does not matter\" uses every row, whatever that column says.";
-const DATE_ORDERS = {
-    "": "As the dates show", "dmy": "Day, month, year", "mdy": "Month, day, year", "ymd": "Year, month, day",
+const FILTERS = "\"Only\" keeps the rows with that value. \"Does not matter\" uses every row, whatever that "
+    + "column says.";
+const DIRECTIONS = " Use \"Only\" for booked payments among pending ones, and \"Money in if\" for a column that tells "
+    + "credits from debits.";
+
+/** The menus for a download's format, with the label of each value. An empty one leaves the choice to the file.
+ * @type {Record<string, [string, Record<string, string>]>} */
+const FORMAT = {
+    dateOrder: ["Order of dates", { dmy: "Day, month, year", mdy: "Month, day, year", ymd: "Year, month, day" }],
+    decimalMark: ["Decimal mark", { ".": "Point, as in 1,200.50", ",": "Comma, as in 1.200,50" }],
+    outSign: ["Sign of money out", { "-": "Minus, as in -40.00", "+": "None, as in 40.00" }],
+    delimiter: ["Between the cells", { ",": "Comma", ";": "Semicolon", "\t": "Tab", "|": "Vertical bar" }],
 };
+
+/** @type {ColumnChoices} */
+const NO_CHOICES = { columns: [], where: [], ignore: [], dateOrder: null, outgoing: null, byPosition: false };
 
 /** @param {Blob} file @returns {Promise<string>} Its bytes in base64. */
 export const encode = file => new Promise((resolve, reject) => {
@@ -30,26 +41,51 @@ const choice = (kind, value) => String(new URLSearchParams({ [kind]: value }));
 const read = select => [...new URLSearchParams(select.value)][0] ?? ["", ""];
 
 /** @param {HTMLSelectElement} select */
-const roleIn = select => read(select)[0] === "column" ? read(select)[1].split("=")[0] : null;
+const roleIn = select => ({ column: read(select)[1].split("=")[0], credit: "credit" })[read(select)[0]] ?? null;
 
 /** @param {import("./types.js").Column} column @param {ColumnChoices} choices @param {Record<string, string>} roles */
-function menuOf({ heading, label, role, values }, { where, ignore, outgoing }, roles) {
+function menuOf({ heading, label, role, values }, { where, ignore, outgoing, credit }, roles) {
     const kept = where.find(each => each.startsWith(`${heading}=`));
-    const offered = [...new Set(kept ? [...values, kept.slice(heading.length + 1)] : values)];
+    const mark = credit?.heading === heading ? credit.value : undefined;
+    const offered = [...new Set([...values, kept?.slice(heading.length + 1), mark].filter(each => each !== undefined))];
     const select = menu({ heading, label, role: null, values: offered }, Object.keys(roles), roles);
+    const creditOf = (/** @type {string} */ value) => choice("credit", JSON.stringify({ heading, value }));
+    select.append(...offered.filter(value => value && "date" in roles)
+        .map(value => h("option", { value: creditOf(value) }, `Money in if: ${value}`)));
     const used = heading === outgoing ? "outgoing" : role;
     select.value = used ? choice("column", `${used}=${heading}`)
+        : mark ? creditOf(mark)
         : kept ? choice("where", kept)
         : ignore.includes(heading) ? choice("ignore", heading) : "";
     return select;
 }
 
+/** @param {Sheet} sheet */
+function formatMenus({ choices, headingLine }) {
+    const menus = Object.entries(FORMAT).map(([name, [label, values]]) => {
+        const select = h("select", {}, h("option", { value: "" }, "As the file shows"),
+            Object.entries(values).map(([value, text]) => h("option", { value }, text)));
+        select.value = /** @type {Record<string, any>} */ (choices)[name] ?? "";
+        return { name, label, select };
+    });
+    const line = input({ type: "number", min: 1, value: choices.headingLine, placeholder: headingLine || null });
+    return {
+        element: h("div", { class: "figures" }, menus.map(({ label, select }) => field(label, select)),
+            field("Line of the headings", line)),
+
+        /** @returns {Partial<ColumnChoices>} */
+        choices: () => ({
+            ...Object.fromEntries(menus.map(({ name, select }) => [name, select.value || null])),
+            headingLine: line.valueAsNumber || null,
+        }),
+    };
+}
+
 /** @param {Sheet} sheet @param {Record<string, string>} roles The label of each. */
-function columnMenus({ columns, choices }, roles) {
+function columnMenus(sheet, roles) {
+    const { columns, choices } = sheet;
     const menus = columns.map(column => menuOf(column, choices, roles));
-    const order = h("select", {}, Object.entries(DATE_ORDERS).map(([value, text]) => h("option", { value }, text)));
-    order.value = choices.dateOrder ?? "";
-    const shorten = input({ type: "checkbox", checked: choices.shortensMemos });
+    const format = "date" in roles ? formatMenus(sheet) : undefined;
     for (const select of menus) {
         select.addEventListener("change", () => menus
             .filter(other => other !== select && roleIn(other) !== null && roleIn(other) === roleIn(select))
@@ -63,18 +99,26 @@ function columnMenus({ columns, choices }, roles) {
     const isOutgoing = (/** @type {string} */ value) => value.startsWith("outgoing=");
     return {
         /** @type {HTMLDetailsElement} */
-        element: h("details", {}, h("summary", {}, "Columns"), h("div", { class: "stack" }, hint(FILTERS),
+        element: h("details", {}, h("summary", {}, "Columns"), h("div", { class: "stack" },
+            hint(FILTERS + (format ? DIRECTIONS : "")),
             h("div", { class: "figures" }, columns.map((column, at) => field(column.label, menus[at]))),
-            "date" in roles && field("Order of dates", order),
-            "memo" in roles && h("label", { class: "check" }, shorten, "Cut long memos at 70 characters"))),
+            format && [hint("Change the format only if the file is misread."), format.element])),
 
         /** @returns {ColumnChoices} */
-        choices: () => ({
-            columns: valuesOf("column").filter(value => !isOutgoing(value)),
-            outgoing: valuesOf("column").find(isOutgoing)?.slice("outgoing=".length) ?? null,
-            where: valuesOf("where"), ignore: valuesOf("ignore"), dateOrder: order.value || null,
-            byPosition: choices.byPosition, shortensMemos: shorten.checked,
-        }),
+        choices() {
+            const next = { ...NO_CHOICES, byPosition: choices.byPosition, ...format?.choices() };
+            const hasOtherColumns = (next.delimiter ?? null) !== (choices.delimiter ?? null)
+                || (next.headingLine ?? null) !== (choices.headingLine ?? null);
+            const outgoing = valuesOf("column").find(isOutgoing)?.slice("outgoing=".length) ?? null;
+
+            // The sign that another column had says nothing about this one.
+            const isOtherSign = outgoing !== choices.outgoing && next.outSign === choices.outSign;
+            return hasOtherColumns ? next : {
+                ...next, outgoing, outSign: isOtherSign ? null : next.outSign,
+                columns: valuesOf("column").filter(value => !isOutgoing(value)), where: valuesOf("where"),
+                ignore: valuesOf("ignore"), credit: JSON.parse(valuesOf("credit")[0] ?? "null"),
+            };
+        },
     };
 }
 
@@ -112,8 +156,8 @@ export function sheetForm(roles, help, check, onChange) {
 
         /** @param {boolean} [withOriginal] Whether a converted file's own bytes go with it. */
         async request(withOriginal) {
-            const none = { columns: [], where: [], ignore: [], dateOrder: null, outgoing: null };
-            const choices = menus?.choices() ?? (isUntouched ? null : { ...none, byPosition: byPosition.checked });
+            const choices = menus?.choices()
+                ?? (isUntouched ? null : { ...NO_CHOICES, byPosition: byPosition.checked });
             const { content, original } = await (copy ??= readFile());
             const body = { file: await encode(content), columns: choices };
             if (!withOriginal || !original) {
@@ -128,20 +172,15 @@ export function sheetForm(roles, help, check, onChange) {
 
         /** @param {Sheet} sheet @param {boolean} needsAnswer */
         offer(sheet, needsAnswer) {
-            if (!menus) {
-                menus = columnMenus(sheet, roles);
-                byPosition.checked = sheet.choices.byPosition;
-                columns.replaceChildren(menus.element);
-            }
+            menus = columnMenus(sheet, roles);
+            byPosition.checked = sheet.choices.byPosition;
+            columns.replaceChildren(menus.element);
             menus.element.open = needsAnswer;
         },
     };
 }
 
 /** What must be answered before the rows can be checked.
- * @param {Sheet} sheet @param {import("./types.js").Findings | undefined} findings
- * @param {Record<string, string>} roles */
-export const questionsOf = ({ missing, error }, findings, roles) => [
-    ...missing.map(role => `Choose the column for "${roles[role]}".`), ...error ? [error] : [],
-    ...findings?.conflicts ?? [],
-];
+ * @param {Sheet} sheet @param {Record<string, string>} roles */
+export const questionsOf = ({ missing, error, questions }, roles) =>
+    [...missing.map(role => `Choose the column for "${roles[role]}".`), ...error ? [error] : [], ...questions];

@@ -4,8 +4,8 @@ import { keepKey } from "../member/api.js";
 import { form, hint, page } from "../member/parts.js";
 import { store } from "../member/storage.js";
 
-/** The secret in the address; undefined for none. */
-export const invitation = () => /^#treasurer-([\da-f]+)$/.exec(location.hash)?.[1];
+/** The secret in the address, without the punctuation that a message may put after it; undefined for none. */
+export const invitation = () => /^#treasurer-([\da-f]+)(?!\w)/.exec(location.hash)?.[1];
 
 const newKey = () =>
     Array.from(crypto.getRandomValues(new Uint8Array(32)), byte => byte.toString(16).padStart(2, "0")).join("");

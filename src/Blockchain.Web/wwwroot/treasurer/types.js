@@ -1,4 +1,5 @@
-// The JSON that the page receives. See PageContract.cs and ITreasurerApi.cs. Amounts are decimal text.
+// The JSON that the page receives. See PageContract.cs, DownloadContract.cs and ITreasurerApi.cs.
+// Amounts are decimal text.
 
 /**
  * @typedef {{ name: string, suspended: boolean, revoked: boolean, recoverableByTreasurer: boolean,
@@ -13,17 +14,27 @@
  * @typedef {{ booking: { name: string, balance: string, block: number | null, clockWarning: string | null,
  *     note?: string }, doubts: string[], isDone: boolean }} OrderAnswer
  * @typedef {{ columns: string[], where: string[], ignore: string[], dateOrder: string | null, outgoing: string | null,
- *     byPosition: boolean, shortensMemos?: boolean }} ColumnChoices
+ *     byPosition: boolean, credit?: { heading: string, value: string } | null, outSign?: string | null,
+ *     decimalMark?: string | null, delimiter?: string | null, headingLine?: number | null }} ColumnChoices
  * @typedef {{ heading: string, label: string, role: string | null, values: string[] }} Column
- * @typedef {{ columns: Column[], choices: ColumnChoices, missing: string[], error: string | null }} Sheet
+ * @typedef {{ columns: Column[], choices: ColumnChoices, missing: string[], error: string | null, headingLine: number,
+ *     questions: string[] }} Sheet
  * @typedef {{ line: number, text: string }} LineText
  * @typedef {{ conflicts: string[], errors: LineText[], warnings: LineText[], notes: LineText[] }} Findings
- * @typedef {{ name: string, amount: string, memo: string, date: string | null }} Deposit
- * @typedef {{ line: number, id: string | null, payer: string, status: string, deposit: Deposit | null,
- *     cells: string | null, canAccept: boolean }} DownloadRow
- * @typedef {{ line: number, amount: string | null, cells: string, isSettled: boolean }} LeftOutRow
- * @typedef {{ findings: Findings, rows: DownloadRow[], leftOut: LeftOutRow[], balances: string }} DownloadReview
- * @typedef {{ sheet: Sheet, review: DownloadReview | null, digest: string | null, isBooked: boolean }} DownloadAnswer
+ * @typedef {{ account: string, amount: string }} Share
+ * @typedef {{ id: string, shares?: Share[] | null, ties?: string[], seen?: string[] }} Decision
+ * @typedef {{ id: string, line: number, payer: string, date: string | null, amount: string | null, cells: string,
+ *     status: string, text?: string, payerForm?: string, shares?: Share[], ties?: string[], seen?: string[],
+ *     answers?: { label: string, decisions: Decision[] }[], isFiltered?: boolean,
+ *     payout?: { key: string, memo: string, claim: Decision } }} DownloadRow
+ * @typedef {{ id: string, share: Share, date: string, memo: string, proposal: string | null, elsewhere: Decision,
+ *     rowless: Decision, isAnswered: boolean }} HandDeposit
+ * @typedef {{ balances: string, ready: string, owing: string, inTransit: string }} DownloadTotals
+ * @typedef {{ imported: string, day: string }} FirstDay
+ * @typedef {{ rows: DownloadRow[], byHand: HandDeposit[], totals: DownloadTotals, firstDay: FirstDay | null,
+ *     warnings: string[], notes: string[], revision: number }} DownloadReview
+ * @typedef {{ sheet: Sheet, review: DownloadReview | null, digest: string | null, isBooked: boolean,
+ *     isOutdated: boolean }} DownloadAnswer
  * @typedef {{ line: number, name: string, displayName: string, balance: string, creditLimit: string, threshold: number,
  *     guardians: string[], collector: string | null, allowance: string | null, status: string }} MemberRow
  * @typedef {{ findings: Findings, rows: MemberRow[] }} MemberReview

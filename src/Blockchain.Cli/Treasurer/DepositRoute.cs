@@ -1,0 +1,54 @@
+using Blockchain.Bank.Admin;
+using Blockchain.Core.Ledger;
+using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Cli.Treasurer;
+
+/// <summary>One deposit by hand. A confirmation books only if it has answered every doubt that there is now.</summary>
+internal sealed class DepositRoute(AdminLink link, TreasurerLog log)
+{
+    public Task<OrderAnswer> DepositAsync(DepositOrder order, CancellationToken cancellationToken) => link.RunAsync(
+        async bank =>
+        {
+            if (order.Kind is not (null or PageKeys.Cash or PageKeys.Transfer))
+            {
+                throw AdminLink.Refuse("say whether it was cash or a transfer.");
+            }
+
+            // The page asks about a twin itself, in its own words.
+            DepositBody body = new(order.Account, order.Amount, order.Memo, PageKeys.OfHand(order.Kind, order.Id))
+            {
+                Date = order.Date,
+                AllowSimilar = true,
+            };
+            BookingDto plan = await bank.Admin.DepositAsync(body with { DryRun = true }, bank.Stopping);
+            FieldText.ParseAmount(order.Amount, out Money amount);
+            string[] questions = plan.Block is not null ? []
+                : FindTwin(await bank.Page.GetMoneyAsync(bank.Stopping), order, plan.Name, MoneyBooks.ValueOf(amount));
+            if (plan.Block is not null || order.Reviewed is null || questions.Except(order.Reviewed).Any())
+            {
+                return new OrderAnswer(plan, questions, IsDone: plan.Block is not null);
+            }
+
+            log.Did($"is depositing {amount} for {plan.Name}, with the key {body.Key}");
+            return new OrderAnswer(await bank.Admin.DepositAsync(body, bank.Stopping), [], IsDone: true);
+        },
+        cancellationToken);
+
+    private static string[] FindTwin(MoneyBook book, DepositOrder order, string account, decimal amount)
+    {
+        DateOnly date = Bookkeeper.ReadDate(order.Date)!.Value;
+        return
+        [
+            .. book.Deposits.Where(each => (each.Account, each.Net) == (account, amount) && MayBeSameKind(each.Key)
+                    && (each.Date is null ? each.Booked.AddDays(DepositCheck.MaxDaysAhead) >= date : each.Date == date))
+                .TakeLast(1).Select(each => FormattableString.Invariant($"{account} already has a deposit of {amount} ")
+                    + (each.Date is null ? $"booked on {each.Booked:O}." : $"with the date {date:O}.")),
+        ];
+
+        bool MayBeSameKind(string key) => order.Kind == PageKeys.Cash
+            ? !PageKeys.Is(key, PageKeys.Transfer) && PageKeys.RowOf(key) is null
+            : !PageKeys.Is(key, PageKeys.Cash);
+    }
+}
