@@ -42,8 +42,8 @@ internal static class RestoreCommands
         yield return $"restored   from a backup or a copy of {restore.BackupTime ?? "an unknown date"}";
         if (restore.NewerBackup is { } newer)
         {
-            yield return $"warning    {newer} has later blocks and settings. Unless you mean to give them up, "
-                + "restore that instead.";
+            yield return $"warning    {newer} has later blocks, and may have later settings. Unless you mean to give "
+                + "them up, restore that instead.";
         }
     }
 

@@ -182,7 +182,7 @@ public sealed class AutomaticBackupTests
         (await bank.CheckAsync()).Should().EndWith("until the bank is serving.");
         using StringWriter review = new();
         await bank.Site.AdminAsync(new Blockchain.Bank.Admin.AdminConsole(review, null), "release", "--yes");
-        review.ToString().Should().Contain($"{before[^1]} has later blocks and settings");
+        review.ToString().Should().Contain($"{before[^1]} has later blocks");
         await bank.ServingAsync();
         (await bank.CheckAsync()).Should().Match("*has blocks that this bank lacks*");
         await bank.OpenAsync("bob");
