@@ -77,6 +77,9 @@ internal sealed class ListHeader
     /// <summary>Whether the amounts are what members owe.</summary>
     public bool IsDebt { get; private set; }
 
+    /// <summary>Whether the names are those of people, and not of their accounts.</summary>
+    public bool IsFullName { get; private set; }
+
     /// <summary>The folded values that a row must have one of, by column.</summary>
     public ILookup<int, string> Conditions { get; }
 
@@ -252,6 +255,7 @@ internal sealed class ListHeader
                 _chosen.Add(column);
                 _positional.UnionWith(Fold(Record[column]) == Fold(choice[1]) ? [] : [column]);
                 IsDebt |= Fold(choice[0]) == ListLayout.Debt;
+                IsFullName |= Fold(choice[0]) == ListLayout.FullName;
             }
         }
 

@@ -6,6 +6,9 @@ public sealed class ListLayout
     /// <summary>The role of a column of balances whose signs are reversed.</summary>
     internal const string Debt = "debt";
 
+    /// <summary>The role of a column of people's names, from which their accounts' names are made.</summary>
+    internal const string FullName = "full name";
+
     internal ListLayout(string[] required, string[] optional, string rule) =>
         (Required, Known, Rule) = (required, [.. required, .. optional], rule);
 
@@ -75,12 +78,17 @@ public sealed class ListLayout
     internal Func<string[], string[]> Canonical { get; init; } = static names => names;
 
     /// <summary>What a column can be chosen for.</summary>
-    internal string[] Roles => this == Members ? [.. Known, Debt] : Known;
+    internal string[] Roles => this == Members ? [.. Known, Debt, FullName] : Known;
 
     /// <summary>The known column that a role stands for; null for none.</summary>
     internal string? RoleOf(string word)
     {
         string name = Canonical([ListHeader.Fold(word)])[0];
-        return name == Debt && this == Members ? Amount : Array.Find(Known, known => known == name);
+        return name switch
+        {
+            Debt when this == Members => Amount,
+            FullName when this == Members => Required[0],
+            _ => Array.Find(Known, known => known == name),
+        };
     }
 }

@@ -11,9 +11,10 @@ namespace Blockchain.Host.Csv;
 /// <param name="Positive">Where to choose only the positive amounts.</param>
 /// <param name="Negative">Where to choose only the negative amounts.</param>
 /// <param name="Ignore">The instruction to ignore a column.</param>
+/// <param name="FullName">The instruction to make account names from a column.</param>
 internal sealed record ListTerms(
     string Prefix, string KeyPrefix, string AllowSimilar, string AddAllowSimilar, string Positive, string Negative,
-    Func<string, string> Ignore)
+    Func<string, string> Ignore, Func<string, string> FullName)
 {
     private const string SimilarBox = "check \"Allow keys that resemble earlier ones\"";
     private const string SignMenu = "\"Rows to use\" under Columns";
@@ -21,11 +22,13 @@ internal sealed record ListTerms(
     public static ListTerms Command { get; } = new(
         "prefix", "key prefix", "allow similar keys (--allow-similar)", "add --allow-similar",
         $"{ListSyntax.Sign} {ListSyntax.Positive}", $"{ListSyntax.Sign} {ListSyntax.Negative}",
-        static column => $"add {new ListOption(ListSyntax.Ignore, column)}");
+        static column => $"add {new ListOption(ListSyntax.Ignore, column)}",
+        static column => $"add {new ListOption(ListSyntax.Column, $"{ListLayout.FullName}={column}")}");
 
     public static ListTerms Page { get; } = new(
         "list name", "list name", SimilarBox, SimilarBox, SignMenu, SignMenu,
-        static column => $"choose \"Does not matter\" for column {column} under Columns");
+        static column => $"choose \"Does not matter\" for column {column} under Columns",
+        static _ => "choose \"Full name\" for its column under Columns");
 
     public static ListTerms Of(ListOptions options) => options.IsFromPage ? Page : Command;
 }

@@ -10,23 +10,6 @@ namespace Blockchain.Host.Csv;
 /// <summary>Reads single cells of a <see cref="MemberList"/>. Each method returns an error message, or null.</summary>
 internal static partial class MemberCells
 {
-    public static string? CheckName(string name)
-    {
-        if (ClientName.IsFree(name))
-        {
-            return null;
-        }
-
-        string plain = string.Concat(KeyForms.Visible(name).ToLowerInvariant().Replace(' ', '-')
-            .Where(c => char.IsAsciiLetterOrDigit(c) || c == '-'));
-        string example = ClientName.IsFree(plain) ? $", such as {plain}," : ",";
-        return name.Length == 0 ? "the row has no name."
-            : name.Contains(' ') || !Ascii.IsValid(name)
-                ? $"'{FieldText.Excerpt(name)}' cannot be an account name. Put it in a column 'display name', and a "
-                    + $"name without spaces or accents{example} in 'name'."
-            : $"'{FieldText.Excerpt(name)}' cannot be an account name: {ClientName.Rule}.";
-    }
-
     /// <summary>Reads <c>12.50</c>, <c>-12.50</c>, <c>12.50-</c> and <c>(12.50)</c>. An empty cell or a dash is 0.
     /// </summary>
     public static string? ReadBalance(string cell, out Money balance)

@@ -69,7 +69,7 @@ public sealed class MemberList
         list._notes.AddRange(unmatched.Notes);
         list.CheckUnused(header, kept);
         list._notes.Add(RowFilter.Describe(header, members, kept, skipsTotals: sums.Count > 0));
-        list.ReadMembers(header, reader, kept);
+        list.ReadMembers(header, reader, totals, kept);
         list.ReadTotals(totals, sums, areAllRead: list._rows.Count == members.Count);
         return members.Count + list._errors.Count > 0
             ? list
@@ -104,19 +104,19 @@ public sealed class MemberList
             UnusedColumns.FindMisnamed(header, members).Select(each => (each.Line, (string?)each.Text)));
     }
 
-    private void ReadMembers(ListHeader header, MemberReader reader, List<CsvRecord> members)
+    private void ReadMembers(ListHeader header, MemberReader reader, MemberTotals totals, List<CsvRecord> members)
     {
         decimal above = 0;
         foreach (CsvRecord record in members)
         {
-            _names.Add(reader.NameOf(record));
+            _names.Add(reader.AccountOf(record));
             if (reader.Read(record, out MemberRow member) is { } error)
             {
                 _errors.Add((record.Line, error));
                 continue;
             }
 
-            string? question = Closing is null ? MemberTotals.CheckName(member) : null;
+            string? question = Closing is null ? totals.CheckName(member) : null;
             if (question is not null && _rows.Count > 1 && above != 0 && member.Balance.Minor == above)
             {
                 _errors.Add((record.Line, $"the balance of {member.Name} is the sum of the rows above. If this row is "

@@ -1,3 +1,4 @@
+using System.Text;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Terminal;
 
@@ -14,6 +15,8 @@ internal sealed class MemberReader(ListHeader header, bool isEscaped)
 
     public string NameOf(CsvRecord record) => Trimmed(record[header.Party]);
 
+    public string AccountOf(CsvRecord record) => header.IsFullName ? Plain(NameOf(record)) : NameOf(record);
+
     public string DisplayNameOf(CsvRecord record) => isEscaped
         ? ClosingTitle.Unescape(record[header.At("display name")])
         : Trimmed(record[header.At("display name")]);
@@ -21,11 +24,12 @@ internal sealed class MemberReader(ListHeader header, bool isEscaped)
     /// <summary>Returns an error message, or null.</summary>
     public string? Read(CsvRecord record, out MemberRow member)
     {
-        (string name, string displayName) = (NameOf(record), DisplayNameOf(record));
+        (string name, string displayName) = (AccountOf(record), DisplayNameOf(record));
+        displayName = header.IsFullName && displayName is "" ? NameOf(record) : displayName;
         string?[] errors =
         [
             CheckShape(record),
-            MemberCells.CheckName(name),
+            ClientName.IsFree(name) ? null : RefuseName(NameOf(record)),
             _lines.TryAdd(name, record.Line) ? null : $"the name {name} repeats that of line {_lines[name]}.",
             displayName.Length == 0 ? null : FieldText.CheckDisplayName(displayName),
             MemberCells.ReadBalance(record[header.Amount], out Money balance),
@@ -40,7 +44,7 @@ internal sealed class MemberReader(ListHeader header, bool isEscaped)
     }
 
     /// <summary>Whether a line above the headings would be a member with an amount if it were below them.</summary>
-    public bool IsMember(CsvRecord record) => ClientName.IsFree(NameOf(record))
+    public bool IsMember(CsvRecord record) => ClientName.IsFree(AccountOf(record))
         && _amounts.Any(column => record[column].Any(char.IsAsciiDigit)
             && MemberCells.Signed(record[column]).Amount.Value is not null);
 
@@ -64,6 +68,18 @@ internal sealed class MemberReader(ListHeader header, bool isEscaped)
                     + "the balance with a decimal point and no comma."
                 : null;
     }
+
+    // Of a name in another script, only the letters that look like Latin ones would remain.
+    private static string Plain(string name) =>
+        name.Any(c => char.IsLetter(c) && c is >= '\u0370' and (< '\u1e00' or > '\u1eff')) ? ""
+        : string.Concat(ListHeader.Fold(name).Replace(' ', '-').Where(c => char.IsAsciiLetterOrDigit(c) || c == '-'));
+
+    private string RefuseName(string name) => name.Length == 0 ? "the row has no name."
+        : $"'{FieldText.Excerpt(name)}' cannot be an account name" + (
+            !name.Contains(' ') && Ascii.IsValid(name) ? $": {ClientName.Rule}."
+            : ClientName.IsFree(Plain(name))
+                ? $". To name the account {Plain(name)}, {header.Terms.FullName(header.ReferenceTo(header.Party))}."
+            : ". Put it in a column 'display name', and a name without spaces or accents in 'name'.");
 
     private static string Trimmed(string cell) => cell.Trim().Trim('\u200b', '\ufeff');
 

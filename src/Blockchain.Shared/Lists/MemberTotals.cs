@@ -14,7 +14,7 @@ internal sealed class MemberTotals(ListHeader header, MemberReader reader)
         null => false,
         "" => !string.IsNullOrWhiteSpace(record[header.Amount]),
         var label => TotalRows.IsLabel(label) && (label.Contains("total", StringComparison.OrdinalIgnoreCase)
-            || !ClientName.IsValid(label) || reader.NameOf(record).Length == 0),
+            || !ClientName.IsValid(reader.AccountOf(record))),
     };
 
     /// <summary>A warning about a total that could also be a member.</summary>
@@ -22,8 +22,8 @@ internal sealed class MemberTotals(ListHeader header, MemberReader reader)
         LabelOf(total) is "" ? "this row has no name, so it may be a total or an incomplete member." : null;
 
     /// <summary>A warning about a member that could also be a total.</summary>
-    public static string? CheckName(MemberRow member) => member.DisplayName.Length == 0
-        && TotalRows.IsLabel(member.Name)
+    public string? CheckName(MemberRow member) =>
+        TotalRows.IsLabel(member.DisplayName is "" ? member.Name : header.IsFullName ? member.DisplayName : "")
             ? $"{member.Name} becomes an account. If this row is a total, remove it."
             : null;
 

@@ -106,6 +106,25 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
     }
 
     [BrowserFact]
+    public async Task A_sheet_of_full_names_and_debts_is_imported_as_its_columns_were_chosen()
+    {
+        await StartAsync();
+        await _page.GoAsync("Members", "Members");
+        await _page.PressAsync("Import a sheet");
+        await _page.ChooseFileAsync("Name,Owes,allowance\nMaría García,12.50,club 30\n");
+        await _page.SeeAsync("To name the account maria-garcia, choose \"Full name\"");
+        await _page.SelectAsync(("Name", "Full name"), ("Owes", "Debt"));
+        await _page.PressAsync("Check the file");
+        await _page.PressAsync("Open 1 account");
+        await _page.SeeAsync("Opened 1 account.");
+
+        JsonNode report = JsonNode.Parse(await _club.RunAsync("report", _club.Address, "--format", "json"))!;
+        JsonNode added = report["accounts"]!.AsArray()[^1]!;
+        $"{added["name"]} {added["displayName"]} {added["closingBalance"]}"
+            .Should().Be("maria-garcia María García -12.50");
+    }
+
+    [BrowserFact]
     public async Task A_file_that_is_not_UTF_8_is_converted_and_a_download_keeps_the_keys_of_its_own_bytes()
     {
         const string Rows = "Date,To,Amount,Memo\n2026-05-03,Jörg,30.00,März\n";

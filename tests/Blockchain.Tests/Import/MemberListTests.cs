@@ -26,7 +26,8 @@ public sealed class MemberListTests
         Read($"name;balance\nann;{cell}\n").Rows.Single().Balance.ToString().Should().Be(expected);
 
     [Theory]
-    [InlineData("name\nMaría García\n", 2, "*'display name'*such as maria-garcia*")]
+    [InlineData("name\nMaría García\n", 2, "*account maria-garcia, add --column *full name=name*")]
+    [InlineData("name\nИван Петров\n", 2, "*'display name'*")]
     [InlineData("name\nann\nANN\n", 3, "*repeats that of line 2*")]
     [InlineData("name\n17\n", 2, "*cannot be an account name*")]
     [InlineData("name,display name\n,Ann\n", 2, "the row has no name.")]
@@ -85,6 +86,23 @@ public sealed class MemberListTests
             Read(Club.Members.Replace("20,,club", "20,,")).Rows.Skip(1), options => options.Excluding(row => row.Line));
         list.Errors.Concat(list.Questions).Should().BeEmpty();
         list.Notes.Should().HaveCount(3);
+    }
+
+    [Fact]
+    public void Account_names_are_made_from_full_names()
+    {
+        const string Csv = "Who,balance,guardians\nMaría García,5,sean-oneil\nSeán O'Neil,7,\nSuma Patel,1,\n"
+            + "Maria Garcia,0,\n李明,0,\n";
+        MemberList list = Parse(Csv), summed = Parse("Who,balance\nAnn Lee,5\nTotal,5\n");
+
+        list.Rows.Select(row => $"{row.Name} {row.DisplayName}")
+            .Should().Equal("maria-garcia María García", "sean-oneil Seán O'Neil", "suma-patel Suma Patel");
+        list.Errors.Select(error => error.Line).Should().Equal(5, 6);
+        list.Questions.Should().ContainSingle().Which.Text.Should().StartWith("suma-patel becomes an account");
+        summed.Rows.Should().ContainSingle();
+
+        static MemberList Parse(string csv) =>
+            MemberList.Parse(Encoding.UTF8.GetBytes(csv), new Host.Http.ListOptions(["full name=Who"], [], []));
     }
 
     [Fact]

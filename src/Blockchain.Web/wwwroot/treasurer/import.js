@@ -16,8 +16,8 @@ import { questionsOf, sheetForm } from "./sheet.js";
  */
 
 const ROLES = {
-    "name": "Account name", "display name": "Display name", "balance": "Balance", "debt": "Debt",
-    "limit": "Credit limit", "guardians": "Guardians", "allowance": "Allowance",
+    "name": "Account name", "full name": "Full name", "display name": "Display name", "balance": "Balance",
+    "debt": "Debt", "limit": "Credit limit", "guardians": "Guardians", "allowance": "Allowance",
 };
 const HELP = "One row for each member, and one for the group itself. Its columns are name and, optionally, display "
     + "name, balance, limit, guardians (such as: 2 ann bob) and allowance (such as: club 300). Dues need an allowance.";
@@ -88,7 +88,7 @@ export function importer(request, entry, offer) {
         }
         const { sheet, review } = answer;
         const questions = [...questionsOf(sheet, ROLES), ...review?.findings.conflicts ?? []];
-        offer?.(sheet, questions.length > 0);
+        offer?.(sheet, questions.length > 0 || Boolean(review?.findings.errors.length));
         for (const error of offer ? [] : review?.findings.errors ?? []) {
             error.line = 0;
         }

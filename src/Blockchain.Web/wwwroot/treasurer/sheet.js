@@ -44,7 +44,7 @@ const read = select => [...new URLSearchParams(select.value)][0] ?? ["", ""];
 const roleIn = select => ({ column: read(select)[1].split("=")[0], credit: "credit" })[read(select)[0]] ?? null;
 
 /** @param {import("./types.js").Column} column @param {ColumnChoices} choices @param {Record<string, string>} roles */
-function menuOf({ heading, label, role, values }, { where, ignore, outgoing, credit }, roles) {
+function menuOf({ heading, label, role, values }, { columns, where, ignore, outgoing, credit }, roles) {
     const kept = where.find(each => each.startsWith(`${heading}=`));
     const mark = credit?.heading === heading ? credit.value : undefined;
     const offered = [...new Set([...values, kept?.slice(heading.length + 1), mark].filter(each => each !== undefined))];
@@ -52,7 +52,10 @@ function menuOf({ heading, label, role, values }, { where, ignore, outgoing, cre
     const creditOf = (/** @type {string} */ value) => choice("credit", JSON.stringify({ heading, value }));
     select.append(...offered.filter(value => value && "date" in roles)
         .map(value => h("option", { value: creditOf(value) }, `Money in if: ${value}`)));
-    const used = heading === outgoing ? "outgoing" : role;
+
+    // A column that was chosen for debts has the role of the balances.
+    const chosen = Object.keys(roles).find(each => columns.includes(`${each}=${heading}`));
+    const used = heading === outgoing ? "outgoing" : role && (chosen ?? role);
     select.value = used ? choice("column", `${used}=${heading}`)
         : mark ? creditOf(mark)
         : kept ? choice("where", kept)
