@@ -37,12 +37,4 @@ internal static class PageKeys
         && int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out int line)
             ? (prefix, line)
             : null;
-
-    /// <summary>The key of a withdrawal for one of the outgoing rows with this date and amount, from 1. It is the same
-    /// in every download.</summary>
-    public static string OfPayout(DateOnly date, decimal amount, int number) =>
-        FormattableString.Invariant($"payout-{date:O}-{amount:0.00}-{number}");
-
-    public static bool IsPayout(string key) =>
-        key.Split('-') is ["payout", { Length: 4 }, _, _, [.., '.', _, _], [>= '1' and <= '9', ..]];
 }

@@ -6,7 +6,7 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Cli.Treasurer;
 
 /// <summary>One deposit by hand. A confirmation books only if it has answered every doubt that there is now.</summary>
-internal sealed class DepositRoute(AdminLink link, TreasurerLog log)
+internal sealed class DepositRoute(AdminLink link, DownloadMemory memory, TreasurerLog log)
 {
     public Task<OrderAnswer> DepositAsync(DepositOrder order, CancellationToken cancellationToken) => link.RunAsync(
         async bank =>
@@ -24,8 +24,9 @@ internal sealed class DepositRoute(AdminLink link, TreasurerLog log)
             };
             BookingDto plan = await bank.Admin.DepositAsync(body with { DryRun = true }, bank.Stopping);
             FieldText.ParseAmount(order.Amount, out Money amount);
+            MoneyBook book = await bank.Page.GetMoneyAsync(bank.Stopping);
             string[] questions = plan.Block is not null ? []
-                : FindTwin(await bank.Page.GetMoneyAsync(bank.Stopping), order, plan.Name, MoneyBooks.ValueOf(amount));
+                : [.. FindTwin(book, order, plan.Name, MoneyBooks.ValueOf(amount)), .. FindOpening(book, order, plan)];
             if (plan.Block is not null || order.Reviewed is null || questions.Except(order.Reviewed).Any())
             {
                 return new OrderAnswer(plan, questions, IsDone: plan.Block is not null);
@@ -35,6 +36,14 @@ internal sealed class DepositRoute(AdminLink link, TreasurerLog log)
             return new OrderAnswer(await bank.Admin.DepositAsync(body, bank.Stopping), [], IsDone: true);
         },
         cancellationToken);
+
+    private IEnumerable<string> FindOpening(MoneyBook book, DepositOrder order, BookingDto plan) =>
+        from account in book.Accounts
+        where account.Name == plan.Name
+        let first = memory.Read().FirstDays?.FirstOrDefault(each => each.Imported == account.Imported)?.Day
+            ?? account.Imported
+        where Bookkeeper.ReadDate(order.Date) < first
+        select $"The opening balances may include money from before {first:O}.";
 
     private static string[] FindTwin(MoneyBook book, DepositOrder order, string account, decimal amount)
     {

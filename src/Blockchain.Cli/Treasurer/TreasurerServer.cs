@@ -65,7 +65,7 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
         AdminLink bank = new(
             new LedgerFolder(options.Data.Bank), () => IsAdmitted(current.HttpContext!, runKey, access), log,
             app.Lifetime.ApplicationStopping);
-        MapBooks(app, bank, new DownloadRoutes(bank, memory, log), log);
+        MapBooks(app, bank, memory, log);
         try
         {
             Uri local = await WebListening.StartAsync(app, $"{options.Listen}", "--web", cancellationToken);
@@ -85,12 +85,13 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
         await app.DisposeAsync();
     }
 
-    private static void MapBooks(WebApplication app, AdminLink bank, DownloadRoutes downloads, TreasurerLog log)
+    private static void MapBooks(WebApplication app, AdminLink bank, DownloadMemory memory, TreasurerLog log)
     {
+        DownloadRoutes downloads = new(bank, memory, log);
         (MemberRoutes members, StatusRoutes status) = (new(bank, log), new(bank, log));
         app.MapGet("/page/state", status.ReadAsync);
         app.MapPost("/page/finalize", status.FinalizeAsync);
-        app.MapPost("/page/deposit", new DepositRoute(bank, log).DepositAsync);
+        app.MapPost("/page/deposit", new DepositRoute(bank, memory, log).DepositAsync);
         app.MapPost("/page/download", downloads.DownloadAsync).WithMetadata(ListSize);
         app.MapPost("/page/payers", downloads.ChangePayersAsync);
         app.MapGet("/page/progress", downloads.ReadProgress);

@@ -3,6 +3,7 @@ using Blockchain.IntegrationTests.AccountPage;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.IntegrationTests.Tabs;
 using Blockchain.WebTests.Support;
+using Microsoft.Playwright;
 
 namespace Blockchain.IntegrationTests.Treasurer;
 
@@ -172,7 +173,9 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
     private async Task KeepMayAsync()
     {
         await _treasurer.ReviewDepositAsync("kai", "15", "2026-05-20", "cash");
-        await _treasurer.ConfirmAsync("Deposited");
+        await _treasurer.SeeAsync("The opening balances may include");
+        await _treasurer.PressAsync("Deposit it anyway");
+        await _treasurer.OnAsync("Deposited");
 
         // Larger than nginx's default limit of a request.
         await _treasurer.CheckDownloadAsync(DownloadOf(May) + string.Concat(Enumerable.Repeat($"{' ',999}\n", 1_100)));
@@ -188,14 +191,24 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
         await _treasurer.PressAsync("Deposit 300.00");
         await _treasurer.SeeAsync("Deposited 300.00.");
         await CollectAsync("may", Names[..11]);
-        string link = (await _treasurer.Page.GetByLabel("Withdraw line 12").GetAttributeAsync("href"))!;
+
+        // The link opens in the club's own browser, and the treasurer looks back once before confirming.
+        ILocator withdraw = _treasurer.Page.GetByLabel("Withdraw line 12");
+        string link = (await withdraw.GetAttributeAsync("href"))!;
+        await withdraw.EvaluateAsync("link => link.addEventListener('click', event => event.preventDefault())");
+        await withdraw.ClickAsync();
+        await _treasurer.SeeAsync("1 to withdraw, 10 deposited before.");
+        await ReturnAsync();
         await _club.Page.EvaluateAsync("hash => location.hash = hash", new Uri(link).Fragment);
         await _club.OnAsync("Withdraw a payout");
         await _club.CheckOnPhoneAsync("payout");
         await _club.PressAsync("Review");
         await _club.ConfirmAsync("Withdrawn");
-        await _treasurer.PressAsync("Check the file");
+        await ReturnAsync();
         await _treasurer.SeeAsync("10 deposited before, 1 withdrawn.");
+
+        Task ReturnAsync() => _treasurer.Page.RunAndWaitForResponseAsync(
+            () => _treasurer.Page.EvaluateAsync("dispatchEvent(new Event('focus'))"), "**/page/download");
     }
 
     private async Task KeepJuneAsync()

@@ -175,6 +175,17 @@ public sealed class FormatTests
     }
 
     [Theory]
+    [InlineData("26.00", 0)]
+    [InlineData("30.00", 0)]
+    [InlineData("-4.00", 0)]
+    [InlineData("35.00", 0)]
+    [InlineData("56.00", 1)]
+    public void A_total_that_the_rows_do_not_add_up_to_gets_a_warning(string total, int warnings) => Read(
+        "Date,IBAN,Amount,State\n2026-05-03,A,30.00,done\n2026-05-04,B,-4.00,done\n2026-05-05,C,5.00,open\n"
+            + $"Total,,{total},\n",
+        Desk.Columns with { Where = ["State=done"] }).Warnings.Should().HaveCount(warnings);
+
+    [Theory]
     [InlineData(198, 1, 1, "line 1 has more than 200 columns*")]
     [InlineData(1, 2_001, 1, "line 2 has an unclosed quote, or a cell of more than 2,000 characters.")]
     [InlineData(150, 1, 20_000, "it has more than 3,000,000 cells*")]

@@ -1,3 +1,4 @@
+using Blockchain.Cli.Treasurer;
 using Blockchain.Cli.Treasurer.Downloads;
 
 namespace Blockchain.Tests.Treasurer;
@@ -7,6 +8,20 @@ public sealed class HandDepositTests
 {
     private static readonly DownloadRequest May =
         Desk.Download("Date,IBAN,Amount\n2026-05-03,A1,24.00\n", ("A1", "ann"));
+
+    [Fact]
+    public async Task Cash_from_before_the_first_day_is_doubted()
+    {
+        await using Desk desk = await Desk.StartAsync("name,balance\nann,5\n");
+        DepositOrder order = new(Guid.NewGuid(), "ann", "5", "2026-05-03", "", Reviewed: [], "cash");
+
+        OrderAnswer doubted = await desk.PostAsync<OrderAnswer>("deposit", order);
+        FirstDay first = (await desk.CheckAsync(May)).Review!.FirstDay! with { Day = new(2026, 5, 3) };
+        await desk.CheckAsync(May with { Changes = new(FirstDay: first) });
+
+        doubted.Doubts.Should().ContainSingle().Which.Should().StartWith("The opening balances may include");
+        (await desk.PostAsync<OrderAnswer>("deposit", order)).IsDone.Should().BeTrue();
+    }
 
     [Fact]
     public async Task Cash_never_matches_a_row()

@@ -1,4 +1,7 @@
+using Blockchain.Bank.Admin;
 using Blockchain.Cli.Treasurer.Downloads;
+using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
 
 namespace Blockchain.Tests.Treasurer;
 
@@ -41,15 +44,24 @@ public sealed class MoneyOutTests
     }
 
     [Fact]
-    public async Task A_payout_that_two_accounts_have_withdrawn_is_a_question()
+    public async Task A_second_account_refuses_a_payout_and_one_that_has_withdrawn_it_at_once_is_a_question()
     {
         await using Desk desk = await Desk.StartAsync("name,limit\nclub,100\nann,100\n");
         await desk.ActAsAsync("club", "withdraw 30 --key payout-2026-05-04-30.00-1");
-        await desk.ActAsAsync("ann", "withdraw 30 --key payout-2026-05-04-30.00-1");
-        DownloadRequest request = Desk.Download($"{Headings}2026-05-04,X,-30.00\n");
 
-        (await desk.CheckAsync(request)).Review!.Rows[0].Text.Should().Match("*more than once: club*; ann*");
-        Desk.StatesOf(await desk.AnswerAsync(request, 0, "I have done that")).Should().Equal("WITHDRAWN");
+        (await desk.ActAsAsync("ann", "withdraw 30 --key payout-2026-05-04-30.00-1", exit: 1))
+            .Should().Contain("club has already withdrawn this payout");
+        (await desk.ActAsAsync("club", "withdraw 30 --key payout-2026-05-04-30.00-1")).Should().NotContain("treasurer");
+
+        MoneyBook book = await desk.Site.Bank.Service.ReadAsync(bank => MoneyBooks.Of(bank, _ => true), default);
+        MoneyEntry only = book.Withdrawals.Single();
+        book = book with { Withdrawals = [only, only with { Id = "second", Account = "ann" }] };
+        DownloadFile file = new(new($"{Headings}2026-05-04,X,-30.00\n", ListLayout.Deposits, Desk.Columns), book.Today);
+        Review([]).Text.Should().Match("*more than once: club*; ann*");
+        Review(Review([]).Answers![0].Decisions).Status.Should().Be("WITHDRAWN");
+
+        DownloadRow Review(Decision[] decisions) =>
+            DownloadPlan.Of(file, "p", book, new(2, [], new([], []), decisions)).Review.Rows[0];
     }
 
     [Fact]
@@ -92,9 +104,11 @@ public sealed class MoneyOutTests
         await desk.BookAsync(may);
 
         DownloadAnswer answer = await desk.AnswerAsync(june, 0, "It returns the 45.00 for bob");
-        (await desk.CheckAsync(Desk.Download($"{Headings}2026-07-01,B1,1\n"))).Review!.Totals.RealMoney.Should().Be(1);
+        DownloadReview july = (await desk.CheckAsync(Desk.Download($"{Headings}2026-07-01,B1,1\n"))).Review!;
         await desk.GiveBackAsync("bob");
 
+        july.Totals.RealMoney.Should().Be(1);
+        july.Notes.Should().ContainMatch("*bob must give back 45.00*");
         answer.Review!.Rows[0].Text.Should().Be("bob must give back 45.00 of the deposit with the date 2026-05-28.");
         answer.Review.Totals.RealMoney.Should().Be(0);
         Desk.StatesOf(await desk.BookAsync(may)).Concat(Desk.StatesOf(await desk.BookAsync(june)))

@@ -110,7 +110,7 @@ internal sealed record DownloadTotals(decimal Balances, decimal Ready, decimal O
 internal sealed record FirstDay(DateOnly Imported, DateOnly Day);
 
 /// <param name="Warnings">They need the treasurer's confirmation.</param>
-/// <param name="Notes">How the file was read.</param>
+/// <param name="Notes">What is still due from other downloads, and how the file was read.</param>
 /// <param name="FirstDay">Null unless it affects a row.</param>
 /// <param name="Revision">For <see cref="MemoryChanges.Revision"/>.</param>
 internal sealed record DownloadReview(

@@ -23,7 +23,7 @@ internal sealed class DownloadFile
     private readonly (int Column, string Value)? _credit;
     private readonly (int Line, string Text)? _cut;
     private readonly Dictionary<string, int> _counts = [];
-    private readonly List<int> _skipped = [];
+    private readonly List<CsvRecord> _skipped = [];
     private readonly List<CsvRecord> _incoming = [];
     private string? _currency;
 
@@ -49,6 +49,7 @@ internal sealed class DownloadFile
         Choices = Complete(sheet.Choices, records);
         RequireHeadings(sheet.Titles);
         Lines = [.. records.SelectMany(Read)];
+        Warnings.AddRange(DownloadSums.Check(Lines, _skipped.Select(row => (row.Line, AmountsOf(row).Amounts))));
         Questions.AddRange(DownloadColumns.FindQuestions(
             _header, records, _incoming, _outgoing >= 0 || _credit is not null || Lines.Any(line => line.Amount < 0)));
         Notes =
@@ -71,8 +72,8 @@ internal sealed class DownloadFile
 
     public string[] Notes { get; }
 
-    /// <summary>Set if most amounts have another sign than the format says.</summary>
-    public string? Warning { get; private set; }
+    /// <summary>The signs that amounts are misread or missing.</summary>
+    public List<string> Warnings { get; } = [];
 
     private static bool HasDigits(string cell) => cell.AsSpan().ContainsAnyInRange('0', '9');
 
@@ -82,7 +83,8 @@ internal sealed class DownloadFile
         int signs = _outgoing < 0 ? 0 : records.Sum(row => Math.Sign(MemberCells.ValueOf(row[_outgoing]) ?? 0));
         if ((choices.OutSign, signs) is ("+", < 0) or ("-", > 0))
         {
-            Warning = "most amounts under Money out are read as money in. Check \"Sign of money out\" under Columns.";
+            Warnings.Add(
+                "most amounts under Money out are read as money in. Check \"Sign of money out\" under Columns.");
         }
 
         if ((choices.DateOrder, _dates.IsDayFirst) is ("dmy", false) or ("mdy", true))
@@ -119,7 +121,7 @@ internal sealed class DownloadFile
             ? !HasDigits(day) && record.Cells.Any(TotalRows.IsLabel)
             : !record.Cells.Any(CellDate.IsDate)))
         {
-            _skipped.Add(record.Line);
+            _skipped.Add(record);
             return [];
         }
 

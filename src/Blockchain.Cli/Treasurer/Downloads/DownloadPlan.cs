@@ -34,12 +34,13 @@ internal sealed record DownloadPlan(DownloadReview Review, DepositRowDto[] Ready
                    RowStates.Ready, Block: null),
         ];
 
-        decimal returned = matching.EntriesOf([.. matching.Returned]).Where(matching.IsFree).Sum(each => each.Net);
+        MoneyEntry[] returned =
+            [.. matching.EntriesOf([.. matching.Returned]).Where(each => each.Net > 0 && matching.IsFree(each))];
 
         // A row that waits for a deposit to be given back is real money that the books lack afterward.
         DownloadTotals totals = new(
             book.Balances, Sum(DownloadStates.Ready, row => row.Missing()),
-            outgoing.Owing + returned + Sum(DownloadStates.GiveBack, row => row.Excess())
+            outgoing.Owing + returned.Sum(each => each.Net) + Sum(DownloadStates.GiveBack, row => row.Excess())
                 - Sum(DownloadStates.GiveBack, row => row.Missing()),
             inTransit);
         bool isAnswered = byHand.All(each => each.IsAnswered)
@@ -49,8 +50,14 @@ internal sealed record DownloadPlan(DownloadReview Review, DepositRowDto[] Ready
         string? filtered = RowFilter.Note(
             "check that \"Only\" leaves no payment out. See lines",
             rows.Where(row => row is { IsFiltered: true, Amount: not null }).Select(row => row.Line));
-        string[] warnings = [.. new[] { file.Warning, filtered }.OfType<string>()];
-        DownloadReview review = new(rows, byHand, totals, matching.FirstDay, warnings, file.Notes, stored.Revision);
+        string[] warnings = [.. file.Warnings.Append(filtered).OfType<string>()];
+        string[] notes =
+        [
+            .. returned.Select(each => "a payment was returned in another download: "
+                + IncomingRow.AskToGiveBack([new(each.Account, each.Net)], [each], isWaiting: false)),
+            .. file.Notes,
+        ];
+        DownloadReview review = new(rows, byHand, totals, matching.FirstDay, warnings, notes, stored.Revision);
         return new DownloadPlan(review, isAnswered ? ready : []);
 
         decimal Sum(string status, Func<IncomingRow, Share[]> shares) =>

@@ -1,4 +1,3 @@
-using Blockchain.Bank.Admin;
 using Blockchain.Core;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
@@ -15,7 +14,7 @@ internal sealed class OutgoingRows(Matching matching, IncomingRow[] incoming)
 
     private readonly ILookup<string, MoneyEntry> _payouts = matching.Book.Withdrawals.ToLookup(each => each.Key);
     private readonly ILookup<decimal, MoneyEntry> _withdrawals = matching.Book.Withdrawals.Reverse()
-        .Where(each => !PageKeys.IsPayout(each.Key) && !matching.Tied.Contains(each.Id)).ToLookup(each => each.Amount);
+        .Where(each => !PayoutKeys.Is(each.Key) && !matching.Tied.Contains(each.Id)).ToLookup(each => each.Amount);
 
     private readonly ReturnedPayments _returned = new(matching, incoming);
 
@@ -95,7 +94,7 @@ internal sealed class OutgoingRows(Matching matching, IncomingRow[] incoming)
             return [];
         }
 
-        string[] keys = [.. Enumerable.Range(1, count).Select(number => PageKeys.OfPayout(date, -amount, number))];
+        string[] keys = [.. Enumerable.Range(1, count).Select(number => PayoutKeys.Of(date, -amount, number))];
 
         // A key does not say which of the rows it was for, unless there is one for each.
         bool areAllWithdrawn = keys.Count(key => Find(key) is not null) >= open.Count;
@@ -119,7 +118,7 @@ internal sealed class OutgoingRows(Matching matching, IncomingRow[] incoming)
         MoneyEntry? Find(string key) => _payouts[key].FirstOrDefault(each => each.Amount == -amount);
     }
 
-    // A key is used once by each account, and a link may have been followed by two.
+    // Two accounts may have followed a link at once, before either could see the other's withdrawal.
     private DownloadRow Repeated(DownloadLine line, MoneyEntry found) =>
         _payouts[found.Key].Where(each => each.Amount == found.Amount).ToArray() is [_, _, ..] all
         && matching.DecisionOf(line) is var decision && decision.Seen?.Contains(all[^1].Id) != true

@@ -1,6 +1,7 @@
 using Blockchain.Client.Files;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Csv;
 
 namespace Blockchain.Client.Application;
 
@@ -80,6 +81,7 @@ internal sealed record OrderCheck(Transfer Transfer)
         KeyUse use = keys.Resolve(check.Transfer, ledger);
         (Rejection? rejection, string? warning) = use.State switch
         {
+            KeyState.New when FindPayout(check.Transfer, ledger) is { } taken => (taken, null),
             KeyState.New => lookalikes.Check(check.Transfer, keys, ledger),
             KeyState.Conflict => (Conflict(check.Transfer, use, ledger), null),
             _ => default,
@@ -96,6 +98,17 @@ internal sealed record OrderCheck(Transfer Transfer)
     private static string? Suspension(OrderCheck check, ClientProcess process) =>
         check.Transfer.To is var to && to != process.Id && process.Suspended.Contains(to)
             ? $"{Wording.With(process.Ledger).Client(to)} is suspended, and cannot use this money until it is resumed."
+            : null;
+
+    // Keys are otherwise each account's own, but the link to a payout may have reached two.
+    private static Rejection? FindPayout(Transfer order, LedgerState ledger) =>
+        order.Terms is TransferTerms.Withdrawal && PayoutKeys.Is(order.PaymentKey)
+        && ledger.Outflows.FirstOrDefault(each => each.Terms is TransferTerms.Withdrawal
+            && (each.PaymentKey, each.Amount) == (order.PaymentKey, order.Amount)) is { } first
+            ? new Rejection(
+                RejectionCode.KeyConflict,
+                $"{ledger.Find(first.From)!.Name} has already withdrawn this payout. If it was this account's money, "
+                    + "tell your treasurer.")
             : null;
 
     private static Rejection Conflict(Transfer order, KeyUse use, LedgerState ledger)

@@ -20,7 +20,7 @@ function refund(open, entry, refundable) {
             title: entry.other ? "refund" : "correction",
             payee: entry.other?.name,
             facts: [
-                ["To", entry.other ? [entry.other] : "The bank"], ["Amount", amount(body.amount)], ["Memo", body.memo],
+                ["To", entry.other ? [entry.other] : ""], ["Amount", amount(body.amount)], ["Memo", body.memo],
                 ["For", `${kind(entry.kind)} of ${amount(entry.amount)} on ${when(entry.unixMs)}`],
             ],
         });

@@ -85,7 +85,7 @@ function changer({ line }, make) {
 function withdrawLink({ site }, { id, line, payout }, onLeave) {
     const path = payout && `#/payout/${payout.key}/${encodeURIComponent(payout.memo)}`;
     return path && (site ? actions(h("a", {
-        class: "button", href: new URL(path, site).href, target: "_blank", rel: "noreferrer",
+        class: "button", href: new URL(path, site).href, target: "_blank", rel: "noreferrer", "data-payout": id,
         onclick: () => onLeave(payout.claim, id), "aria-label": `Withdraw line ${line}`,
     }, "Withdraw")) : h("p", { class: "soft" }, "Withdraw it with the key ", verbatim(payout.key), "."));
 }

@@ -68,15 +68,18 @@ export function downloadScreen(books) {
         }
     }
 
+    /** @param {Changes} changes @param {string} row */
+    const recheck = (changes, row) => run(changes, row).catch(error => result.replaceChildren(failure(error)));
+
     /** A withdrawal is made on the account page, in another tab. @type {import("./download-rows.js").OnLeave} */
     function checkOnReturn(claim, row) {
-        const check = (/** @type {Changes} */ changes) => result.hasChildNodes() && result.isConnected
-            && run(changes, row).catch(error => result.replaceChildren(failure(error)));
-        const claimed = check({ decisions: [claim] });
-        addEventListener("focus", async () => {
+        const claimed = recheck({ decisions: [claim] }, row);
+        globalThis.onfocus = async () => {
             await claimed;
-            check({});
-        }, { once: true });
+            if (result.isConnected && !result.inert && result.querySelector(`[data-payout="${CSS.escape(row)}"]`)) {
+                recheck({}, row);
+            }
+        };
     }
 
     /** @param {DownloadAnswer} answer @param {DownloadReview} review @param {string} [row]

@@ -208,13 +208,14 @@ public sealed class YearTests : IAsyncLifetime
                 ?? [Desk.Change(row, isReturned ? [] : real.Shares)];
         }
 
-        Movement? paid = real.Returns;
-        Answer? back = row.Answers!.FirstOrDefault(answer => paid is not null && answer.Decisions switch
+        // Equal rows of returns do not say which payment each is for.
+        Movement[] paid = [.. _real.Movements.Where(real.IsLike).Select(each => each.Returns).OfType<Movement>()];
+        Answer? back = row.Answers!.FirstOrDefault(answer => paid.Any(one => answer.Decisions switch
         {
-            [_, var payment] => booker.Find(rows.Single(each => each.Id == payment.Id))!.IsLike(paid),
-            [{ Returns: [var id, ..] }] => IsOf(id, paid),
+            [_, var payment] => booker.Find(rows.Single(each => each.Id == payment.Id))!.IsLike(one),
+            [{ Returns: [var id, ..] }] => IsOf(id, one),
             _ => false,
-        });
+        }));
         return (real.Returns is null ? tie ?? Labeled("It is a payout") : back ?? Labeled("It is that row"))?.Decisions
             ?? throw new InvalidOperationException($"no answer fits {JsonSerializer.Serialize(row)}");
     }
