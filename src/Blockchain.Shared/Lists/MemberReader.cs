@@ -72,7 +72,8 @@ internal sealed class MemberReader(ListHeader header, bool isEscaped)
     // Of a name in another script, only the letters that look like Latin ones would remain.
     private static string Plain(string name) =>
         name.Any(c => char.IsLetter(c) && c is >= '\u0370' and (< '\u1e00' or > '\u1eff')) ? ""
-        : string.Concat(ListHeader.Fold(name).Replace(' ', '-').Where(c => char.IsAsciiLetterOrDigit(c) || c == '-'));
+        : string.Join('-', ListHeader.Fold(name).Split(' ', '-')
+            .Select(word => string.Concat(word.Where(char.IsAsciiLetterOrDigit))).Where(word => word is not ""));
 
     private string RefuseName(string name) => name.Length == 0 ? "the row has no name."
         : $"'{FieldText.Excerpt(name)}' cannot be an account name" + (

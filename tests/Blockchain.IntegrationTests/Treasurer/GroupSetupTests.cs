@@ -60,6 +60,7 @@ public sealed class GroupSetupTests(Chromium browser)
         await treasurer.GoAsync("Members", "Members");
         await treasurer.PressAsync("Import a sheet");
         await treasurer.ChooseFileAsync($"name,balance\nclub,0\n{string.Concat(Names.Select(name => $"{name},20\n"))}");
+        await treasurer.Page.GetByLabel("I have checked the warning").CheckAsync();
         await treasurer.PressAsync("Open 26 accounts");
         await treasurer.SeeAsync("Opened 26 accounts.");
     }
