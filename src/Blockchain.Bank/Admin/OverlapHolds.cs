@@ -29,31 +29,26 @@ internal static class OverlapHolds
             $"the opening balances, which were imported on {imported:O}, may include this row. If they do not, add "
                 + $"{FirstDayOption} with the first day that they do not include.");
 
-    /// <summary>Compares rows with what the treasurer's page has deposited, where they could have been split, given to
-    /// another member or entered by hand with a slip.</summary>
+    /// <summary>Holds the rows about which the treasurer's page would ask. A transfer that was entered there may be any
+    /// row, and only the page knows what it is tied to. A row that it has booked may be split, or given to another
+    /// member.</summary>
     /// <param name="unexplained">The page's deposits that no row accounts for.</param>
-    public static IEnumerable<RowHold> FromPage(IEnumerable<DatedRow> rows, IEnumerable<MoneyEntry> unexplained)
+    public static IEnumerable<RowHold> FromPage(List<DatedRow> rows, IEnumerable<MoneyEntry> unexplained)
     {
-        MoneyEntry[] open = [.. unexplained.Where(each => each.Net > 0 && !PageKeys.Is(each.Key, PageKeys.Cash))];
-        ILookup<string, MoneyEntry> transfers = open.Where(IsTransfer).ToLookup(each => each.Account);
-
-        // A typed memo says nothing about the row's.
-        BookedRows booked = new(open.Select(each => IsTransfer(each) ? each with { Memo = "" } : each));
-        ILookup<(DateOnly?, decimal), MoneyEntry[]> split = open.Where(IsTransfer).GroupBy(each => each.Date)
-            .ToLookup(day => (day.Key, day.Sum(each => each.Net)), day => day.ToArray());
+        ILookup<bool, MoneyEntry> byHand = unexplained
+            .Where(each => each.Net > 0 && !PageKeys.Is(each.Key, PageKeys.Cash))
+            .ToLookup(each => PageKeys.RowOf(each.Key) is null);
+        int? first = rows.Min(row => (int?)row.Date.DayNumber) - BookedRows.MaxDaysOff;
+        MoneyEntry[] transfer = [.. byHand[true].Where(e => (e.Date ?? e.Booked).DayNumber >= first).Take(1)];
+        BookedRows booked = new(byHand[false]);
         return
             from row in rows
-            from shares in booked.Resembling(row.Date, MoneyBooks.ValueOf(row.Amount), row.Memo, [row.Name])
-                .Concat(split[(row.Date, MoneyBooks.ValueOf(row.Amount))])
-                .Concat(transfers[row.Name].Where(each => IsNear(each, row)).Select(each => new[] { each })).Take(1)
+            let shares = booked.Resembling(row.Date, MoneyBooks.ValueOf(row.Amount), row.Memo, [row.Name])
+                .FirstOrDefault(transfer)
+            where shares is not []
             select new RowHold(
                 row.Line,
                 $"this row may be what the treasurer's page has deposited with the date {shares[0].Date:O}: "
                     + $"{BookedRows.Describe(shares)}. Book the file on that page, which matches such rows.");
-
-        static bool IsTransfer(MoneyEntry deposit) => PageKeys.Is(deposit.Key, PageKeys.Transfer);
-
-        static bool IsNear(MoneyEntry transfer, DatedRow row) =>
-            Math.Abs((transfer.Date ?? transfer.Booked).DayNumber - row.Date.DayNumber) <= BookedRows.MaxDaysOff;
     }
 }

@@ -21,6 +21,7 @@ internal static class CsvRecords
     private const int MaxColumns = 200;
     private const int MaxCells = 3_000_000;
     private const int MaxRecordLength = 65_536;
+    private const int MaxStrayQuotes = 100;
 
     /// <exception cref="InvalidDataException">The text is beyond a limit. Empty cells do not count.</exception>
     public static IEnumerable<CsvRecord> Read(string text, char delimiter)
@@ -49,10 +50,34 @@ internal static class CsvRecords
         Cells = [.. record.Cells.Take(MaxColumns).Select(cell => cell[..Math.Min(cell.Length, MaxCellLength)])],
     };
 
+    // A record with a stray quote ends with its first line, so that it does not swallow the rows below. They are then
+    // parsed again, which is why there is a limit.
     private static IEnumerable<CsvRecord> Parse(string text, char delimiter)
     {
+        BoundedReader? reader = new(text, start: 0, line: 1);
+        for (int strays = 0; reader is { } current; strays++)
+        {
+            reader = null;
+            foreach (CsvRecord record in Parse(current, delimiter))
+            {
+                int length = record.HasBadQuote ? record.Raw.AsSpan().TrimEnd().IndexOf('\n') + 1 : 0;
+                if (length > 0 && strays < MaxStrayQuotes)
+                {
+                    reader = new(text, current.Consumed + length, record.Line + 1);
+                    BoundedReader first = new(record.Raw[..length], start: 0, record.Line);
+                    yield return Parse(first, delimiter).First() with { HasBadQuote = true };
+                    break;
+                }
+
+                yield return !current.IsCut ? record : throw new InvalidDataException(
+                    $"line {record.Line} has an unclosed quote or is longer than {MaxRecordLength:N0} characters.");
+            }
+        }
+    }
+
+    private static IEnumerable<CsvRecord> Parse(BoundedReader reader, char delimiter)
+    {
         bool hasBadQuote = false;
-        using BoundedReader reader = new(text);
         using CsvParser parser = new(reader, new CsvConfiguration(CultureInfo.InvariantCulture)
         {
             Delimiter = delimiter.ToString(),
@@ -64,7 +89,7 @@ internal static class CsvRecords
         {
             (string[] cells, string raw) = (parser.Record ?? [], parser.RawRecord);
             hasBadQuote |= raw.AsSpan().Count('"') % 2 == 1;
-            if (hasBadQuote || !cells.All(string.IsNullOrWhiteSpace))
+            if (hasBadQuote || reader.IsCut || !cells.All(string.IsNullOrWhiteSpace))
             {
                 yield return new CsvRecord(reader.Line, cells, raw, hasBadQuote);
             }
@@ -75,27 +100,28 @@ internal static class CsvRecords
     }
 
     // The parser buffers a whole record, with several words of memory for each delimiter in it.
-    private sealed class BoundedReader(string text) : StringReader(text)
+    private sealed class BoundedReader(string text, int start, int line) : TextReader
     {
         private int _buffered;
 
-        public int Line { get; private set; } = 1;
+        public int Consumed { get; private set; } = start;
+
+        public int Line { get; private set; } = line;
+
+        /// <summary>Whether it has ended in a record that is too long.</summary>
+        public bool IsCut { get; private set; }
 
         public void Consume(string record)
         {
-            _buffered -= record.Length;
+            (Consumed, _buffered) = (Consumed + record.Length, _buffered - record.Length);
             Line += record.AsSpan().Count('\n');
         }
 
         public override int Read(char[] buffer, int index, int count)
         {
-            if (_buffered > MaxRecordLength)
-            {
-                throw new InvalidDataException(
-                    $"line {Line} has an unclosed quote or is longer than {MaxRecordLength:N0} characters.");
-            }
-
-            int read = base.Read(buffer, index, count);
+            IsCut |= _buffered > MaxRecordLength;
+            int read = IsCut ? 0 : Math.Min(count, text.Length - Consumed - _buffered);
+            text.CopyTo(Consumed + _buffered, buffer, index, read);
             _buffered += read;
             return read;
         }

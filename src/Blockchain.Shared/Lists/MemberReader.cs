@@ -69,11 +69,23 @@ internal sealed class MemberReader(ListHeader header, bool isEscaped)
                 : null;
     }
 
-    // Of a name in another script, only the letters that look like Latin ones would remain.
-    private static string Plain(string name) =>
-        name.Any(c => char.IsLetter(c) && c is >= '\u0370' and (< '\u1e00' or > '\u1eff')) ? ""
-        : string.Join('-', ListHeader.Fold(name).Split(' ', '-')
-            .Select(word => string.Concat(word.Where(char.IsAsciiLetterOrDigit))).Where(word => word is not ""));
+    /// <returns>Empty if a letter has no plain form.</returns>
+    private static string Plain(string name)
+    {
+        string latin = string.Concat(ListHeader.Fold(name).Select(c => c switch
+        {
+            'ß' => "ss",
+            'æ' => "ae",
+            'œ' => "oe",
+            'þ' => "th",
+            'ø' => "o",
+            'ł' => "l",
+            'ı' => "i",
+            'đ' or 'ð' => "d",
+            _ => char.IsLetterOrDigit(c) ? $"{c}" : c is ' ' or '-' ? " " : "",
+        }));
+        return Ascii.IsValid(latin) ? string.Join('-', latin.Split(' ', StringSplitOptions.RemoveEmptyEntries)) : "";
+    }
 
     private string RefuseName(string name) => name.Length == 0 ? "the row has no name."
         : $"'{FieldText.Excerpt(name)}' cannot be an account name" + (

@@ -33,7 +33,7 @@ public sealed class GroupSetupTests(Chromium browser)
             }
 
             await PayAsync(treasurer, Names[^1], last);
-            await treasurer.ReviewDepositAsync(Names[0], "15", "2026-05-20", "cash");
+            await treasurer.ReviewDepositAsync(Names[0], "15", $"{DateTime.UtcNow:yyyy-MM-dd}", "cash");
             await treasurer.ConfirmAsync("Deposited");
             await treasurer.QuitAsync();
             await Task.Delay(TimeSpan.FromMinutes(1));

@@ -180,12 +180,20 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
         await _page.Page.GetByLabel("26.00 for ann").SelectOptionAsync(new SelectOptionValue { Index = 3 });
         await CheckAsync("by-hand");
         await _page.PressAsync("Continue");
-        await _page.SelectAsync(($"{Markup} & Son", "bob"));
+        await _page.SelectAsync(($"{Markup} & Son", "Ask every time"));
         await CheckAsync("payers");
+        await _page.PressAsync("Continue");
+        await _page.SelectAsync(($"{Markup} & Son (line 4)", "Several members: split it"));
         await _page.PressAsync("Continue");
         await _page.SeeAsync("The books have 26.00 for this row of 30.00.");
         await CheckAsync("question");
         await _page.PressAsync("The whole 30.00 is for ann");
+        await _page.SeeAsync("Decide on 1 row above");
+        await _page.SelectAsync(("Member 1 of line 4", "bob"), ("Member 2 of line 4", "club"));
+        await _page.TypeAsync("Amount 1 of line 4", "0,50");
+        await _page.TypeAsync("Amount 2 of line 4", "1200");
+        await CheckAsync("split");
+        await _page.PressAsync("Save");
         await _page.TypeAsync("Real money", "830.50");
         await _page.SeeAsync("The books agree");
         await _page.Page.GetByLabel("Change line 4").ClickAsync();
@@ -204,7 +212,11 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
         await CheckAsync("remembered");
         await _page.PressAsync("Save");
         await _page.SeeAsync("No such payer is remembered.");
+        await CheckOtherScreensAsync();
+    }
 
+    private async Task CheckOtherScreensAsync()
+    {
         await _page.GoAsync("Members", "Members");
         await CheckAsync("members");
         await _page.PressAsync("Add a member");

@@ -17,7 +17,8 @@ public sealed class ListOverlapTests
     [Theory]
     [InlineData("cash", "ann", "40", "2026-05-03", "SUCCESS")]
     [InlineData("transfer", "ann", "4", "2026-05-05", "HELD")]
-    [InlineData("transfer", "club", "40", "2026-05-03", "HELD")]
+    [InlineData("transfer", "club", "41", "2026-04-30", "HELD")]
+    [InlineData("transfer", "ann", "40", "2026-07-01", "HELD")]
     [InlineData(null, "club", "40", "2026-05-03", "HELD")]
     [InlineData("transfer", "ann", "40", "2026-04-03", "SUCCESS")]
     public async Task A_row_is_held_if_it_may_be_a_transfer_that_was_entered_on_the_page(
@@ -26,7 +27,7 @@ public sealed class ListOverlapTests
         await using Desk desk = await Desk.StartAsync();
         await desk.EnterAsync(kind, account, amount, date);
 
-        (await DepositAsync(desk, May)).Should().Equal(status, "SUCCESS");
+        (await DepositAsync(desk, May)).Should().Equal(status, status);
     }
 
     [Fact]

@@ -95,6 +95,52 @@ public sealed class FormatTests
     }
 
     [Theory]
+    [InlineData("25,IN|40,OUT", null, "25.00 -40.00")]
+    [InlineData("25,IN|-40,OUT", null, "25.00 -40.00")]
+    [InlineData("25,IN|-40,OUT|100,SLIP", "-", "25.00 -40.00 100.00")]
+    [InlineData("25,IN|40,OUT|-15,OUT", "+", "25.00 -40.00 15.00")]
+    [InlineData("25,IN|-40,OUT|100,SLIP", null, null)]
+    public void A_row_without_the_mark_of_money_in_is_read_by_its_sign(string rows, string? sign, string? amounts)
+    {
+        string csv = "Date,IBAN,Amount,Kind\n" + string.Concat(rows.Split('|').Select(row => $"2026-05-03,A1,{row}\n"));
+
+        DownloadFile file = Read(csv, Desk.Columns with { Credit = new("Kind", "IN"), OutSign = sign });
+
+        (file.Questions is [] ? AmountsOf(file) : null).Should().Be(amounts);
+    }
+
+    [Theory]
+    [InlineData(2, "")]
+    [InlineData(5_000, "")]
+    [InlineData(80, "\"a,\nb\"")]
+    public void An_unclosed_quote_swallows_no_row(int count, string memo)
+    {
+        string rows = string.Concat(Enumerable.Repeat($"2026-05-04,B1,1.00,{memo}\n", count));
+
+        DownloadLine[] lines = Read($"Date,IBAN,Amount,Memo\n2026-05-03,A1,30.00,\"thanks\n{rows}", Desk.Columns).Lines;
+
+        (lines.Length, lines.Sum(line => line.Amount), lines[1].Line).Should().Be((count + 1, count + 30, 3));
+        lines.Should().OnlyContain(line => line.Problem == null);
+    }
+
+    [Theory]
+    [InlineData("2026-05-03", "LEFT_OUT")]
+    [InlineData("2026-05-04", "QUESTION")]
+    [InlineData("2026-05-05", "QUESTION")]
+    [InlineData("2026-05-06", "READY")]
+    public void The_day_of_the_import_may_be_the_treasurers_tomorrow(string date, string status) => DownloadPlan.Of(
+        Read($"Date,IBAN,Amount\n{date},A1,1\n", Desk.Columns), "download-0",
+        new(0, 0, false, default, [new("ann", false, new(2026, 5, 5))], [], []),
+        new(2, [], new(new() { ["A1"] = "ann" }, []))).Review.Rows[0].Status.Should().Be(status);
+
+    [Fact]
+    public void A_choice_of_format_1_does_not_hide_the_fee_of_its_row() => DownloadPlan.Of(
+        Read("Date,IBAN,Amount,Fee\n2026-05-03,A1,25.00,0.35\n", Desk.Columns with { Outgoing = "Fee" }), "download-0",
+        new(0, 0, false, default, [new("ann", false, null)], [], []),
+        new(1, [], new([], new() { ["A1\n2026-05-03\n25.00\n1"] = "ann" }))).Review.Rows.Select(row => row.Status)
+        .Should().Equal("READY", "WITHDRAW");
+
+    [Theory]
     [InlineData("Date,IBAN,Amount\n03/04/2026,A1,1\n", "Order of dates")]
     [InlineData("Date,IBAN,Amount\n2026-05-03,A1,1.200\n", "Decimal mark")]
     [InlineData("Date,IBAN,Amount,Af Bij\n2026-05-03,B1,40.00,Af\n", "Af Bij")]
@@ -133,7 +179,7 @@ public sealed class FormatTests
             file, "download-0", new(0, 0, false, default, [new("ann", false, null)], [], []),
             new(2, [], new(new() { ["A1"] = "ann" }, [])));
 
-        plan.Review.Warnings.Should().ContainSingle().Which.Should().EndWith("See lines: 3");
+        plan.Review.Warnings.Should().ContainSingle().Which.Should().EndWith("lines: 3");
         plan.Ready.Should().ContainSingle().Which.Memo.Should().Be(memo);
     }
 

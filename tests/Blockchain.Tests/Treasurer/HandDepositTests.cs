@@ -74,6 +74,31 @@ public sealed class HandDepositTests
         (await desk.Site.BalancesAsync()).Should().Contain("ann 24.00");
     }
 
+    [Theory]
+    [InlineData("ann", "ann must give back 6.00")]
+    [InlineData("bob", "ann must give back 30.00")]
+    public async Task What_is_still_to_be_given_back_counts_in_the_next_download(string owner, string note)
+    {
+        await using Desk desk = await Desk.StartAsync();
+        await desk.EnterAsync("transfer", "ann", "30", "2026-05-03");
+        DownloadRow tied = (await TieAsync(desk, await desk.CheckAsync(May))).Review!.Rows[0];
+        await desk.DecideAsync(May, Desk.Change(tied, new Share(owner, 24)));
+
+        DownloadReview june = (await desk.CheckAsync(Desk.Download("Date,IBAN,Amount\n2026-06-02,A1,5\n"))).Review!;
+
+        june.Totals.RealMoney.Should().Be(29);
+        june.Notes.Should().ContainSingle().Which.Should().Contain(note);
+    }
+
+    [Fact]
+    public async Task The_row_of_an_unknown_payer_is_not_proposed()
+    {
+        await using Desk desk = await Desk.StartAsync();
+        await desk.EnterAsync("transfer", "bob", "24", "2026-05-03");
+
+        (await desk.CheckAsync(May with { Changes = null })).Review!.ByHand[0].Proposal.Should().BeNull();
+    }
+
     [Fact]
     public async Task A_wrong_tie_can_be_undone()
     {

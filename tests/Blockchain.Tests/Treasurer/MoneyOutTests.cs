@@ -130,6 +130,44 @@ public sealed class MoneyOutTests
     }
 
     [Fact]
+    public async Task A_payment_that_is_left_out_can_be_returned_once()
+    {
+        await using Desk desk = await Desk.StartAsync();
+        DownloadRequest may = Desk.Download($"{Headings}2026-05-03,N,17\n2026-05-05,N,-17\n2026-05-06,N,-17\n");
+
+        DownloadAnswer asked = await desk.DecideAsync(may, Desk.Change((await desk.CheckAsync(may)).Review!.Rows[0]));
+
+        Desk.StatesOf(asked).Should().Equal("LEFT_OUT", "QUESTION", "QUESTION");
+        Desk.StatesOf(await desk.AnswerAsync(may, 1, "It returns")).Should().Equal("LEFT_OUT", "LEFT_OUT", "WITHDRAW");
+    }
+
+    [Fact]
+    public async Task The_return_of_a_payment_in_an_opening_balance_is_the_members_payout()
+    {
+        await using Desk desk = await Desk.StartAsync("name,balance\nann,30\n");
+        DownloadRequest may = Desk.Download($"{Headings}2026-05-03,A1,30\n2026-05-09,A1,-30\n", ("A1", "ann"));
+        FirstDay first = (await desk.CheckAsync(may)).Review!.FirstDay! with { Day = new(2026, 5, 5) };
+
+        DownloadRow back = (await desk.CheckAsync(may with { Changes = new(FirstDay: first) })).Review!.Rows[1];
+
+        back.Text.Should().EndWith("which that member must withdraw.");
+        back.Answers.Should().NotContain(answer => answer.Label.StartsWith("It returns"));
+        (await desk.AnswerAsync(may, 1, "It is a payout")).Review!.Totals.RealMoney.Should().Be(0);
+    }
+
+    [Fact]
+    public async Task Every_recent_payment_is_offered_for_a_return()
+    {
+        await using Desk desk = await Desk.StartAsync();
+        string rows = string.Concat(Enumerable.Range(1, 5).Select(day => $"2026-05-0{day},A1,9\n"));
+
+        DownloadAnswer answer = await desk.AnswerAsync(
+            Desk.Download($"{Headings}{rows}2026-05-09,A1,-9\n", ("A1", "ann")), 5, "It returns the payment on line 2");
+
+        answer.Review!.Totals.Ready.Should().Be(36);
+    }
+
+    [Fact]
     public async Task A_purchase_is_not_the_return_of_another_payers_donation()
     {
         await using Desk desk = await Desk.StartAsync();
@@ -139,5 +177,6 @@ public sealed class MoneyOutTests
             ("Shop", "club"), ("Ida", "club")));
 
         Desk.StatesOf(answer).Should().Equal("club SUCCESS", "club SUCCESS", "WITHDRAW");
+        answer.Review!.Rows[2].Text.Should().StartWith("it went to a payer of club.");
     }
 }

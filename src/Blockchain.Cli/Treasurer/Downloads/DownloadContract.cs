@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Blockchain.Cli.Treasurer.Sheets;
+using Blockchain.Host.Http;
 
 namespace Blockchain.Cli.Treasurer.Downloads;
 
@@ -23,7 +24,22 @@ internal sealed record Decision(string Id)
 
 /// <param name="Account">Empty for a part that is not a deposit.</param>
 [JsonNumberHandling(JsonNumberHandling.WriteAsString | JsonNumberHandling.AllowReadingFromString)]
-internal sealed record Share(string Account, decimal Amount);
+internal sealed record Share(string Account, decimal Amount)
+{
+    /// <summary>What each account still has of some deposits.</summary>
+    public static Share[] Of(IEnumerable<MoneyEntry> deposits) =>
+        Difference([.. deposits.Select(each => new Share(each.Account, each.Net))], []);
+
+    /// <summary>What each account has in one list beyond its shares in the other.</summary>
+    public static Share[] Difference(Share[] more, Share[] less) => more is [] ? [] :
+    [
+        .. more.Concat(less.Select(each => each with { Amount = -each.Amount }))
+            .GroupBy(each => each.Account, (account, all) => new Share(account, all.Sum(each => each.Amount)))
+            .Where(each => each is { Amount: > 0, Account: not Payers.LeftOut }),
+    ];
+
+    public static decimal Sum(Share[] shares) => shares.Sum(each => each.Amount);
+}
 
 /// <summary>An answer that takes one press, and the decisions that it stands for.</summary>
 internal sealed record Answer(string Label, params Decision[] Decisions);

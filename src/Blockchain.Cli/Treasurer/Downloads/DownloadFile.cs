@@ -80,11 +80,23 @@ internal sealed class DownloadFile
     private ColumnChoices Complete(ColumnChoices choices, CsvRecord[] records)
     {
         IEnumerable<string> amounts = records.SelectMany(row => new[] { row[_header.Amount], row[_outgoing] });
-        int signs = _outgoing < 0 ? 0 : records.Sum(row => Math.Sign(MemberCells.ValueOf(row[_outgoing]) ?? 0));
+        int[] all =
+        [
+            .. from row in records
+               where CellDate.IsDate(row[_header.Date])
+               let cell = _outgoing >= 0 ? row[_outgoing] : LacksCredit(row) ? row[_header.Amount] : ""
+               select Math.Sign(MemberCells.ValueOf(cell) ?? 0),
+        ];
+        int signs = all.Sum();
         if ((choices.OutSign, signs) is ("+", < 0) or ("-", > 0))
         {
-            Warnings.Add(
-                "most amounts under Money out are read as money in. Check \"Sign of money out\" under Columns.");
+            Warnings.Add("most amounts of money out are read as money in. Check \"Sign of money out\" under Columns.");
+        }
+
+        // Where money out has a minus sign, the other rows are money in, however they are marked.
+        if (choices.OutSign is null && _outgoing < 0 && all.Contains(1) && all.Contains(-1))
+        {
+            Questions.Add("Choose the \"Sign of money out\".");
         }
 
         if ((choices.DateOrder, _dates.IsDayFirst) is ("dmy", false) or ("mdy", true))
@@ -151,7 +163,12 @@ internal sealed class DownloadFile
             _incoming.Add(record);
         }
 
-        return [.. amounts.Cast<decimal?>().DefaultIfEmpty().Select(amount => Identify(line, amount, record))];
+        // Format 1 has no decisions about a payment's fee.
+        return
+        [
+            .. amounts.Cast<decimal?>().DefaultIfEmpty()
+                .Select((amount, at) => Identify(at == 0 ? line : line with { FormerId = "" }, amount, record)),
+        ];
     }
 
     // A bank may leave the quotes inside a cell undoubled. The cells are still right if there are as many as usual.
@@ -178,9 +195,9 @@ internal sealed class DownloadFile
         string? error = null;
         decimal main = Read(record[_header.Amount]), other = Read(record[_outgoing]);
         bool isDebit = _header.Conditions.Any(values => IsDebit(record, values))
-            || (_credit is var (column, value) && ListHeader.Fold(record[column]) != value);
+            || (_outgoing >= 0 && LacksCredit(record));
         decimal[] signed = _outgoing >= 0 ? [main, Choices.OutSign is "-" ? other : -other]
-            : _credit is null && Choices.OutSign is "+" ? [-main]
+            : Choices.OutSign is "+" && (_credit is null || LacksCredit(record)) ? [-main]
             : [main];
         IEnumerable<decimal> amounts = signed.Select(amount => isDebit ? -Math.Abs(amount) : amount);
         decimal[] sums = [.. new[] { amounts.Where(a => a > 0).Sum(), amounts.Where(a => a < 0).Sum() }.Except([0m])];
@@ -210,6 +227,9 @@ internal sealed class DownloadFile
             return MoneyBooks.ValueOf(amount);
         }
     }
+
+    private bool LacksCredit(CsvRecord record) =>
+        _credit is var (column, value) && ListHeader.Fold(record[column]) != value;
 
     // "Only: Credit" leaves the debits in the file, as money out.
     private static bool IsDebit(CsvRecord record, IGrouping<int, string> values) =>

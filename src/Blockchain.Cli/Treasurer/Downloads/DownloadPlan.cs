@@ -34,13 +34,12 @@ internal sealed record DownloadPlan(DownloadReview Review, DepositRowDto[] Ready
                    RowStates.Ready, Block: null),
         ];
 
-        MoneyEntry[] returned =
-            [.. matching.EntriesOf([.. matching.Returned]).Where(each => each.Net > 0 && matching.IsFree(each))];
+        OpenGiveBack[] earlier = [.. OpenGiveBack.Find(matching)];
 
         // A row that waits for a deposit to be given back is real money that the books lack afterward.
         DownloadTotals totals = new(
             book.Balances, Sum(DownloadStates.Ready, row => row.Missing()),
-            outgoing.Owing + returned.Sum(each => each.Net) + Sum(DownloadStates.GiveBack, row => row.Excess())
+            outgoing.Owing + earlier.Sum(each => each.Amount) + Sum(DownloadStates.GiveBack, row => row.Excess())
                 - Sum(DownloadStates.GiveBack, row => row.Missing()),
             inTransit);
         bool isAnswered = byHand.All(each => each.IsAnswered)
@@ -48,15 +47,11 @@ internal sealed record DownloadPlan(DownloadReview Review, DepositRowDto[] Ready
 
         // A filter is remembered, and a later download may have payments with another value.
         string? filtered = RowFilter.Note(
-            "check that \"Only\" leaves no payment out. See lines",
+            "\"Only\" leaves rows out, which is right if they are pending. Check that no booked payment is among these "
+                + "lines",
             rows.Where(row => row is { IsFiltered: true, Amount: not null }).Select(row => row.Line));
         string[] warnings = [.. file.Warnings.Append(filtered).OfType<string>()];
-        string[] notes =
-        [
-            .. returned.Select(each => "a payment was returned in another download: "
-                + IncomingRow.AskToGiveBack([new(each.Account, each.Net)], [each], isWaiting: false)),
-            .. file.Notes,
-        ];
+        string[] notes = [.. earlier.Select(each => each.Text), .. file.Notes];
         DownloadReview review = new(rows, byHand, totals, matching.FirstDay, warnings, notes, stored.Revision);
         return new DownloadPlan(review, isAnswered ? ready : []);
 

@@ -43,12 +43,14 @@ internal static class HandDeposits
             Decision rowless = new(RowlessId(deposit)) { Shares = [] };
             return new HandDeposit(
                 deposit.Id, new(deposit.Account, deposit.Net), deposit.Date ?? deposit.Booked, deposit.Memo,
-                (Take(deposit, deposit.Account) ?? Take(deposit, null))?.Line.Id, elsewhere, rowless,
+                Take(deposit)?.Line.Id, elsewhere, rowless,
                 IsAnswered: (matching.Find(elsewhere.Id) ?? matching.Find(rowless.Id)) is { Shares: [] });
         }
 
-        IncomingRow? Take(MoneyEntry deposit, string? account) =>
-            exact.GetValueOrDefault((deposit.Date, deposit.Net, account)) is { Count: > 0 } all ? all.Dequeue() : null;
+        IncomingRow? Take(MoneyEntry deposit) =>
+            exact.GetValueOrDefault((deposit.Date, deposit.Net, deposit.Account)) is { Count: > 0 } all
+                ? all.Dequeue()
+                : null;
     }
 
     private static string RowlessId(MoneyEntry deposit) => $"rowless {deposit.Id}";

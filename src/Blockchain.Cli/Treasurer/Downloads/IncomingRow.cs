@@ -2,6 +2,7 @@ using Blockchain.Bank.Admin;
 using Blockchain.Host.Http;
 using static System.FormattableString;
 using static Blockchain.Cli.Treasurer.Downloads.DownloadStates;
+using static Blockchain.Cli.Treasurer.Downloads.Share;
 
 namespace Blockchain.Cli.Treasurer.Downloads;
 
@@ -10,6 +11,7 @@ namespace Blockchain.Cli.Treasurer.Downloads;
 internal sealed class IncomingRow(DownloadLine line, Matching matching)
 {
     private const string Misread = "misread";
+    private const string Split = "(split)";
     private const string Mistied = "The books' deposit is for another row";
     private const string Further = "It is a further payment";
 
@@ -31,6 +33,13 @@ internal sealed class IncomingRow(DownloadLine line, Matching matching)
         : Matching.SharesOf(matching.Payers.Find(line.Payer), line);
 
     public string[] Ties => [.. Deposits.Select(each => each.Id)];
+
+    public bool IsReturned => matching.ReturnedRows.Contains(line.Id) || Ties.Any(matching.Returned.Contains);
+
+    /// <summary>Whether its member has received it as a part of the opening balance.</summary>
+    public bool IsInOpening => Deposits is []
+        && matching.FindOpening(line, Target?.FirstOrDefault()?.Account) is var (isCertain, doubt)
+        && (Decision.Shares is [] || (isCertain && !HasSeen(doubt)));
 
     private bool IsOdd => line.Problem is not null;
 
@@ -94,8 +103,9 @@ internal sealed class IncomingRow(DownloadLine line, Matching matching)
         row = Dismissing(row, [.. stale.Concat(reversed.Select(e => e.Id)).Append(opening?.Doubt).OfType<string>()]);
         return opening is { IsCertain: true } && Deposits is []
                 ? row with { Status = LeftOut, Shares = [], Text = "the opening balances include it." }
-            : IsOdd ? Ask(row, $"{line.Problem} If it is a payment, enter it by hand, and check the file again.")
-            : target is null && Deposits is [] ? AskWhoPaid(row)
+            : IsOdd ? Ask(row, $"{line.Problem} If that money has come in, enter it by hand, and check the file again. "
+                + "If it has gone out, withdraw it, and leave the row out.")
+            : target is null && Deposits is [] ? AskWhoPaid(row with { Seen = Decision.Seen })
             : reversed is not [] || target is null ? AskAboutRest(row, reversed)
             : FindTwins(unexplained, missing) is [_, ..] twins ? AskAboutTwins(row, twins)
             : missing.FirstOrDefault(share => matching.Accounts.GetValueOrDefault(share.Account)?.IsClosed != false)
@@ -116,19 +126,10 @@ internal sealed class IncomingRow(DownloadLine line, Matching matching)
                 + $"{deposit.Date ?? deposit.Booked:O}")
         + (isWaiting ? ". Then check the file again, to deposit the row." : ".");
 
-    private static decimal Sum(Share[] shares) => shares.Sum(each => each.Amount);
-
-    private static Share[] Difference(Share[] more, Share[] less) => more is [] ? [] :
-    [
-        .. more.Concat(less.Select(each => each with { Amount = -each.Amount }))
-            .GroupBy(each => each.Account, (account, all) => new Share(account, all.Sum(each => each.Amount)))
-            .Where(each => each is { Amount: > 0, Account: not Payers.LeftOut }),
-    ];
-
     private static DownloadRow Dismissing(DownloadRow row, string[] doubts) =>
         doubts is [] ? row : row with { Seen = [.. row.Seen ?? [], .. doubts] };
 
-    private Share[] Booked() => Difference([.. Deposits.Select(each => new Share(each.Account, each.Net))], []);
+    private Share[] Booked() => Share.Of(Deposits);
 
     private Decision Choosing(DownloadRow row, Share[]? shares) =>
         new(line.Id) { Shares = shares, Ties = row.Ties, Seen = row.Seen };
@@ -141,10 +142,9 @@ internal sealed class IncomingRow(DownloadLine line, Matching matching)
     private DownloadRow Ask(DownloadRow row, string text, params Answer[] answers) =>
         row with { Text = text, Answers = [.. answers, new("Leave it out", Choosing(row, []))] };
 
-    private DownloadRow AskWhoPaid(DownloadRow row) => row with
+    private DownloadRow AskWhoPaid(DownloadRow row) => HasSeen(Split) ? Ask(row, "Give each member's share.") : row with
     {
         Status = NewPayer,
-        Seen = Decision.Seen,
         PayerForm = matching.Payers.Find(line.Payer) is null ? Payers.FormOf(line.Payer) : null,
     };
 

@@ -28,6 +28,7 @@ internal sealed class Matching
         Accounts = book.Accounts.ToDictionary(each => each.Name);
         Tied = [.. decisions.SelectMany(each => each.Ties ?? [])];
         Returned = [.. decisions.SelectMany(each => each.Returns ?? [])];
+        ReturnedRows = [.. decisions.Where(each => each.Returns is not null).SelectMany(each => each.Seen ?? [])];
     }
 
     public DownloadLine[] Lines { get; }
@@ -45,6 +46,9 @@ internal sealed class Matching
 
     /// <summary>The deposits whose money has gone back to its payer.</summary>
     public HashSet<string> Returned { get; }
+
+    /// <summary>The rows whose money has.</summary>
+    public HashSet<string> ReturnedRows { get; }
 
     /// <summary>The first day that a row so far has not been after; null for none.</summary>
     public FirstDay? FirstDay { get; private set; }
@@ -87,7 +91,8 @@ internal sealed class Matching
     /// <returns>False if another row has it.</returns>
     public bool Claim(MoneyEntry entry) => _claimed.Add(entry.Id);
 
-    /// <summary>Whether the opening balances have a row's money. On the day of their import, they may.</summary>
+    /// <summary>Whether the opening balances have a row's money. On the day of their import, they may. That day
+    /// is in UTC, so the treasurer's may have been the one before.</summary>
     /// <param name="account">Null if the row has none yet.</param>
     /// <returns>Null if they do not.</returns>
     public (bool IsCertain, string Doubt)? FindOpening(DownloadLine line, string? account)
@@ -101,6 +106,7 @@ internal sealed class Matching
         FirstDay? chosen = _stored.FirstDays?.FirstOrDefault(each => each.Imported == imported);
         FirstDay day = chosen ?? new(imported, imported);
         FirstDay = FirstDay is null || line.Date < day.Day ? day : FirstDay;
-        return line.Date >= chosen?.Day ? null : (line.Date < day.Day, $"opening {imported:O}");
+        bool isCertain = line.Date < (chosen?.Day ?? imported.AddDays(-1));
+        return line.Date >= chosen?.Day ? null : (isCertain, $"opening {imported:O}");
     }
 }

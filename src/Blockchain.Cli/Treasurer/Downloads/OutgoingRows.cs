@@ -10,6 +10,9 @@ internal sealed class OutgoingRows(Matching matching, IncomingRow[] incoming)
 {
     private const int MaxOffered = 3;
     private const string Unfiltered = "unfiltered";
+    private const string FromOpening =
+        " If it returns one that the opening balances include, it is a payout, which that member must withdraw.";
+
     private const string Undo = "It needs a withdrawal after all";
 
     private readonly ILookup<string, MoneyEntry> _payouts = matching.Book.Withdrawals.ToLookup(each => each.Key);
@@ -134,7 +137,14 @@ internal sealed class OutgoingRows(Matching matching, IncomingRow[] incoming)
         Owing -= line.Amount!.Value;
         string memo = string.Concat($"{line.Date:O} {line.Memo}".EnumerateRunes().Take(Limits.MemoCharacters));
         Decision claim = new(line.Id) { Seen = [.. (matching.DecisionOf(line).Seen ?? []).Union([key])] };
-        return line.As(Withdraw) with { Answers = [LeaveOut(line)], Payout = new(key, memo.TrimEnd(), claim) };
+        string? text = matching.Payers.Find(line.Payer) is { } account and not (Payers.Ask or Payers.LeftOut)
+            ? $"it went to a payer of {account}. If it was that account's money, only {account} may follow the link."
+            : null;
+        return line.As(Withdraw, text) with
+        {
+            Answers = [LeaveOut(line)],
+            Payout = new(key, memo.TrimEnd(), claim),
+        };
     }
 
     /// <returns>Null for a row that is certainly a payout.</returns>
@@ -175,7 +185,8 @@ internal sealed class OutgoingRows(Matching matching, IncomingRow[] incoming)
             text is null ? "It is a payout that is not withdrawn yet" : "It is a payout, and another row",
             new Decision(line.Id) { Seen = [.. seen, .. open.Select(each => each.Id)] });
         return open is [] ? null
-            : line.As(Undecided, text ?? "the books may have this money out already, or it may return a payment.") with
+            : line.As(Undecided, text ?? "the books may have this money out already, or it may return a payment."
+                + (open.Any(each => each.Answer is null) ? FromOpening : null)) with
             {
                 Answers = [.. open.Select(each => each.Answer).OfType<Answer>(), payout, LeaveOut(line)],
             };

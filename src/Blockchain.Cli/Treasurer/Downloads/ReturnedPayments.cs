@@ -7,7 +7,10 @@ namespace Blockchain.Cli.Treasurer.Downloads;
 /// the books.</summary>
 internal sealed class ReturnedPayments
 {
-    private const int MaxOffered = 3;
+    private const int FewestOffered = 3;
+
+    // A SEPA direct debit can be reclaimed for eight weeks.
+    private const int MaxDays = 60;
 
     private readonly Matching _matching;
     private readonly Timeline<IncomingRow> _rows;
@@ -18,7 +21,7 @@ internal sealed class ReturnedPayments
         _matching = matching;
         _rows = new(
             from row in incoming
-            where row is { Line: { Payer: not "", Filtered: null, Date: not null }, Decision.Shares: not [] }
+            where row is { Line: { Payer: not "", Filtered: null, Date: not null }, IsReturned: false }
             select (RowIds.PaymentOf(row.Line.Id), row.Line.Date!.Value, row));
         MoneyEntry[][] records =
         [
@@ -45,13 +48,14 @@ internal sealed class ReturnedPayments
             decision.Shares?.Any(share => share.Account == deposits[0].Account) == true;
     }
 
-    /// <returns>The latest few, each with the ID by which it is dismissed.</returns>
+    /// <returns>The recent ones, each with the ID by which it is dismissed. One that the opening balances include has
+    /// no answer, because only a withdrawal can take it back.</returns>
     public IEnumerable<(string Doubt, Answer? Answer)> Find(DownloadLine line)
     {
         (DateOnly date, string payment) = (line.Date!.Value, RowIds.PaymentOf(line.Id));
         foreach (IncomingRow row in _rows.Until(payment, date))
         {
-            yield return (row.Line.Id, new(
+            yield return (row.Line.Id, row.IsInOpening ? null : new(
                 $"It returns the payment on line {row.Line.Line}, of {row.Line.Date:O}",
                 new Decision(line.Id) { Shares = [], Returns = row.Ties, Seen = [row.Line.Id] },
                 new Decision(row.Line.Id) { Shares = [], Ties = row.Ties }));
@@ -80,7 +84,9 @@ internal sealed class ReturnedPayments
             (DateOnly Date, T Item)[] all = _byKey.GetValueOrDefault(key, []);
             int end = ~Array.BinarySearch(
                 all, default, Comparer<(DateOnly Date, T)>.Create((each, _) => each.Date <= date ? -1 : 1));
-            return all[Math.Max(0, end - MaxOffered)..end].Select(each => each.Item).Reverse();
+            return Enumerable.Reverse(all[Math.Max(0, end - Matching.MaxOffered)..end])
+                .Where((each, at) => at < FewestOffered || date.DayNumber - each.Date.DayNumber <= MaxDays)
+                .Select(each => each.Item);
         }
     }
 }

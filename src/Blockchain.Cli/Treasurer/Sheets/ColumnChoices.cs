@@ -9,7 +9,8 @@ internal sealed record ColumnChoices(
 {
     public static ColumnChoices None { get; } = new([], [], [], null, null, false);
 
-    /// <summary>The value that marks money in. Every other row is money out.</summary>
+    /// <summary>The value that marks money in. The other rows are money out if they have <see cref="OutSign"/>.
+    /// </summary>
     public ColumnValue? Credit { get; init; }
 
     /// <summary>"+" or "-": the sign that money out has in its column.</summary>

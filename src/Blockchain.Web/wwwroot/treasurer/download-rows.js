@@ -5,7 +5,7 @@ import { action, actions, field, form, input, note, section } from "../member/pa
 import { amount, quoted, verbatim } from "../member/words.js";
 import { namer } from "./accounts.js";
 import { capital, paged } from "./findings.js";
-import { LEAVE_OUT, NOT_A_DEPOSIT, memberMenu } from "./payers.js";
+import { LEAVE_OUT, NOT_A_DEPOSIT, SPLIT, memberMenu } from "./payers.js";
 
 /**
  * @typedef {import("./types.js").DownloadRow} Row
@@ -36,7 +36,7 @@ export function tally(rows) {
 }
 
 /** @param {Books} books @param {Row} row @param {Run} run */
-function sharesForm(books, { id, line, payer, amount: whole, ties, seen }, run) {
+function sharesForm(books, { id, line, payer, amount: whole, ties, seen }, run, isSplit = false) {
     const total = cents(whole ?? "0");
     const [list, always] = [h("div", { class: "stack" }), input({ type: "checkbox" })];
     const lasting = payer && h("label", { class: "check" }, always, "Also for this payer's future rows");
@@ -70,7 +70,11 @@ function sharesForm(books, { id, line, payer, amount: whole, ties, seen }, run) 
     }
 
     addPart();
-    return form([list], "Save", save, h("button", { type: "button", onclick: addPart }, "Split it"));
+    if (isSplit) {
+        addPart();
+    }
+    return form([list], "Save", save, h("button", { type: "button", onclick: addPart },
+        isSplit ? "Add a share" : "Split it"));
 }
 
 /** What it offers is made when it is opened, because a menu of all members for every row would be slow.
@@ -104,6 +108,7 @@ export function rowLists(books, rows, run, onLeave, changed) {
         const answers = () =>
             row.answers?.map(({ label, decisions }) => action(label, () => run({ decisions }, row.id)));
         const hasShares = !isOutgoing(row) && row.amount !== null && row.date !== null;
+        const isSplit = status === "QUESTION" && !row.shares && !row.ties && row.seen?.includes(SPLIT);
         const more = () => [status !== "QUESTION" && answers(), hasShares && sharesForm(books, row, run)];
         return [
             h("div", { class: "line", tabindex: -1, "data-row": row.id, "data-line": row.line },
@@ -114,8 +119,9 @@ export function rowLists(books, rows, run, onLeave, changed) {
                     h("span", { class: isOpen ? "warn" : "soft" }, `Line ${row.line}: ${STATUSES[status]}`)),
                 row.amount !== null && h("b", { class: "sum" }, amount(row.amount))),
             row.text && (isOpen ? note("warn", capital(row.text)) : h("p", { class: "soft" }, capital(row.text))),
-            status === "QUESTION" && answers(), withdrawLink(books, row, onLeave),
-            (hasShares || (status !== "QUESTION" && row.answers)) && changer(row, more),
+            isSplit && sharesForm(books, row, run, true), status === "QUESTION" && answers(),
+            withdrawLink(books, row, onLeave),
+            !isSplit && (hasShares || (status !== "QUESTION" && row.answers)) && changer(row, more),
         ];
     }
 

@@ -15,6 +15,9 @@ const MAX_PAYERS = 50;
 /** No account can have one of these names. */
 export const NOT_A_DEPOSIT = "(none)";
 const ASK = "*";
+
+/** Also the doubt by which a row says that its shares are awaited. */
+export const SPLIT = "(split)";
 const FORGET = "(forget)";
 
 /** @param {Books} books @param {Record<string, string>} others The labels of the choices that are not accounts.
@@ -24,6 +27,7 @@ export const memberMenu = ({ accounts }, others) => h("select", {}, h("option", 
 
 export const LEAVE_OUT = { [NOT_A_DEPOSIT]: "Not a deposit: leave it out" };
 const ASK_ALWAYS = { [ASK]: "Ask every time" };
+const SPLIT_IT = { [SPLIT]: "Several members: split it" };
 
 /** Asks once for each new payer, and for each other row that has no member.
  * @param {Books} books @param {Row[]} rows @param {import("./download.js").Run} run */
@@ -35,7 +39,8 @@ export function newPayers(books, rows, run) {
         groups.set(key, groups.get(key) ?? []).get(key)?.push(row);
     }
     const asked = [...groups.values()].slice(0, MAX_PAYERS).map(group => ({
-        group, row: group[0], select: memberMenu(books, { ...group[0].payerForm ? ASK_ALWAYS : {}, ...LEAVE_OUT }),
+        group, row: group[0],
+        select: memberMenu(books, { ...group[0].payerForm ? ASK_ALWAYS : SPLIT_IT, ...LEAVE_OUT }),
     }));
 
     // A payer whose rows are left out may bring a deposit next time, and is then asked about again.
@@ -48,10 +53,10 @@ export function newPayers(books, rows, run) {
         await run({
             payers: Object.fromEntries(lasting.map(({ row, select }) => [row.payer, select.value])),
             decisions: answered.filter(each => !lasting.includes(each)).flatMap(({ group, select }) => group.map(
-                ({ id, seen, amount }) => ({
+                ({ id, seen = [], amount }) => select.value === SPLIT ? { id, seen: [...seen, SPLIT] } : {
                     id, seen,
                     shares: select.value === NOT_A_DEPOSIT ? [] : [{ account: select.value, amount: amount ?? "" }],
-                }))),
+                })),
         });
     }
 

@@ -113,13 +113,15 @@ function columnMenus(sheet, roles) {
             const hasOtherColumns = (next.delimiter ?? null) !== (choices.delimiter ?? null)
                 || (next.headingLine ?? null) !== (choices.headingLine ?? null);
             const outgoing = valuesOf("column").find(isOutgoing)?.slice("outgoing=".length) ?? null;
+            const credit = JSON.parse(valuesOf("credit")[0] ?? "null");
 
             // The sign that another column had says nothing about this one.
-            const isOtherSign = outgoing !== choices.outgoing && next.outSign === choices.outSign;
+            const isOtherSign = next.outSign === choices.outSign && (outgoing !== choices.outgoing
+                || credit?.heading !== choices.credit?.heading || credit?.value !== choices.credit?.value);
             return hasOtherColumns ? next : {
                 ...next, outgoing, outSign: isOtherSign ? null : next.outSign,
                 columns: valuesOf("column").filter(value => !isOutgoing(value)), where: valuesOf("where"),
-                ignore: valuesOf("ignore"), credit: JSON.parse(valuesOf("credit")[0] ?? "null"),
+                ignore: valuesOf("ignore"), credit,
             };
         },
     };
