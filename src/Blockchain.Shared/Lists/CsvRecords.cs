@@ -61,7 +61,7 @@ internal static class CsvRecords
             foreach (CsvRecord record in Parse(current, delimiter))
             {
                 int length = record.HasBadQuote ? record.Raw.AsSpan().TrimEnd().IndexOf('\n') + 1 : 0;
-                if (length > 0 && strays < MaxStrayQuotes)
+                if (length > 0 && strays < MaxStrayQuotes && (current.IsCut || HoldsRows(record.Raw, delimiter)))
                 {
                     reader = new(text, current.Consumed + length, record.Line + 1);
                     BoundedReader first = new(record.Raw[..length], start: 0, record.Line);
@@ -74,6 +74,10 @@ internal static class CsvRecords
             }
         }
     }
+
+    // Otherwise it is a cell of several lines, with quotes inside that are not doubled.
+    private static bool HoldsRows(string raw, char delimiter) => raw.Count('"') % 2 == 1
+        || (raw.Split('\n') is var lines && lines.Skip(1).Max(e => e.Count(delimiter)) >= lines[0].Count(delimiter));
 
     private static IEnumerable<CsvRecord> Parse(BoundedReader reader, char delimiter)
     {

@@ -84,7 +84,11 @@ internal sealed class MemberReader(ListHeader header, bool isEscaped)
             'đ' or 'ð' => "d",
             _ => char.IsLetterOrDigit(c) ? $"{c}" : c is ' ' or '-' ? " " : "",
         }));
-        return Ascii.IsValid(latin) ? string.Join('-', latin.Split(' ', StringSplitOptions.RemoveEmptyEntries)) : "";
+
+        // Folding takes some Greek and Cyrillic letters for the Latin ones that they resemble.
+        return Ascii.IsValid(latin) && !name.AsSpan().ContainsAnyInRange('\u0370', '\u052f')
+            ? string.Join('-', latin.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            : "";
     }
 
     private string RefuseName(string name) => name.Length == 0 ? "the row has no name."

@@ -28,7 +28,7 @@ public sealed class MemberListTests
     [Theory]
     [InlineData("name\nMaría García\n", 2, "*account maria-garcia, add --column *full name=name*")]
     [InlineData("name\nŁukasz Weiß - Møller\n", 2, "*account lukasz-weiss-moller,*")]
-    [InlineData("name\nИван Петров\n", 2, "*'display name'*")]
+    [InlineData("name\nВера Тарас\n", 2, "*'display name'*")]
     [InlineData("name\nann\nANN\n", 3, "*repeats that of line 2*")]
     [InlineData("name\n17\n", 2, "*cannot be an account name*")]
     [InlineData("name,display name\n,Ann\n", 2, "the row has no name.")]

@@ -110,6 +110,28 @@ public sealed class FormatTests
     }
 
     [Theory]
+    [InlineData("260504,A1,40,OUT", null, "-40.00", false)]
+    [InlineData("260504,A1,-40,OUT", "+", "40.00", true)]
+    public void Money_out_is_never_read_as_money_in_without_a_doubt(string row, string? sign, string sum, bool isOdd)
+    {
+        ColumnChoices choices = Desk.Columns with { Credit = new("Kind", "IN"), OutSign = sign, DateOrder = "ymd" };
+
+        DownloadFile file = Read($"Date,IBAN,Amount,Kind\n{row}\n", choices);
+
+        (AmountsOf(file), file.Lines[0].Doubt is not null).Should().Be((sum, isOdd));
+    }
+
+    [Theory]
+    [InlineData("\"dues\nfor \"Ann\"\"", "1.00", false)]
+    [InlineData("\"re \"x\"\n2026-05-03,A1,999,y\"", "1.00 999.00", true)]
+    public void A_memo_of_two_lines_with_undoubled_quotes_is_no_further_payment(string memo, string sums, bool isOdd)
+    {
+        DownloadFile file = Read($"Date,IBAN,Amount,Memo\n2026-05-03,A1,1.00,{memo}\n", Desk.Columns);
+
+        (AmountsOf(file), file.Lines[^1].Doubt is not null, file.Notes.Length).Should().Be((sums, isOdd, 0));
+    }
+
+    [Theory]
     [InlineData(2, "")]
     [InlineData(5_000, "")]
     [InlineData(80, "\"a,\nb\"")]

@@ -87,7 +87,21 @@ public sealed class HandDepositTests
         DownloadReview june = (await desk.CheckAsync(Desk.Download("Date,IBAN,Amount\n2026-06-02,A1,5\n"))).Review!;
 
         june.Totals.RealMoney.Should().Be(29);
-        june.Notes.Should().ContainSingle().Which.Should().Contain(note);
+        june.Due.Should().ContainSingle().Which.Should().Contain(note);
+    }
+
+    [Fact]
+    public async Task A_give_back_ends_when_its_deposit_is_tied_to_the_changed_row()
+    {
+        await using Desk desk = await Desk.StartAsync();
+        DownloadRequest first = With("2026-05-03,A1,30,old"), changed = With("2026-05-03,A1,30,new");
+        await desk.DecideAsync(first, Desk.Change((await desk.BookAsync(first)).Review!.Rows[0]));
+
+        await desk.AnswerAsync(changed, 0, "It is the 30.00 for ann");
+
+        (await desk.CheckAsync(With("2026-06-02,A1,5,"))).Review!.Totals.RealMoney.Should().Be(35);
+
+        static DownloadRequest With(string row) => Desk.Download($"Date,IBAN,Amount,Memo\n{row}\n", ("A1", "ann"));
     }
 
     [Fact]

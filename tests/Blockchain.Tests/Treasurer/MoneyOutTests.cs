@@ -108,7 +108,7 @@ public sealed class MoneyOutTests
         await desk.GiveBackAsync("bob");
 
         july.Totals.RealMoney.Should().Be(1);
-        july.Notes.Should().ContainMatch("*bob must give back 45.00*");
+        july.Due.Should().ContainMatch("*bob must give back 45.00*");
         answer.Review!.Rows[0].Text.Should().Be("bob must give back 45.00 of the deposit with the date 2026-05-28.");
         answer.Review.Totals.RealMoney.Should().Be(0);
         Desk.StatesOf(await desk.BookAsync(may)).Concat(Desk.StatesOf(await desk.BookAsync(june)))
@@ -139,6 +139,7 @@ public sealed class MoneyOutTests
 
         Desk.StatesOf(asked).Should().Equal("LEFT_OUT", "QUESTION", "QUESTION");
         Desk.StatesOf(await desk.AnswerAsync(may, 1, "It returns")).Should().Equal("LEFT_OUT", "LEFT_OUT", "WITHDRAW");
+        Desk.StatesOf(await desk.AnswerAsync(may, 1, "It needs a withdrawal"))[0].Should().Be("LEFT_OUT");
     }
 
     [Fact]

@@ -126,12 +126,13 @@ internal sealed record DownloadTotals(decimal Balances, decimal Ready, decimal O
 internal sealed record FirstDay(DateOnly Imported, DateOnly Day);
 
 /// <param name="Warnings">They need the treasurer's confirmation.</param>
-/// <param name="Notes">What is still due from other downloads, and how the file was read.</param>
+/// <param name="Notes">How the file was read.</param>
+/// <param name="Due">What is still to be given back for the rows of other downloads.</param>
 /// <param name="FirstDay">Null unless it affects a row.</param>
 /// <param name="Revision">For <see cref="MemoryChanges.Revision"/>.</param>
 internal sealed record DownloadReview(
     DownloadRow[] Rows, HandDeposit[] ByHand, DownloadTotals Totals, FirstDay? FirstDay, string[] Warnings,
-    string[] Notes, int Revision);
+    string[] Notes, string[] Due, int Revision);
 
 /// <param name="Columns">Null to use those that are remembered for such a file.</param>
 /// <param name="Reviewed">The digest that the treasurer has confirmed; null for a dry run.</param>

@@ -26,6 +26,7 @@ internal sealed class DownloadFile
     private readonly List<CsvRecord> _skipped = [];
     private readonly List<CsvRecord> _incoming = [];
     private string? _currency;
+    private bool _isQuoteOpen;
 
     /// <exception cref="InvalidDataException">The file as a whole is unusable.</exception>
     public DownloadFile(UploadedSheet sheet, DateOnly today)
@@ -77,13 +78,15 @@ internal sealed class DownloadFile
 
     private static bool HasDigits(string cell) => cell.AsSpan().ContainsAnyInRange('0', '9');
 
+    private static bool HasOddQuotes(CsvRecord record) => record.Raw.Count('"') % 2 == 1;
+
     private ColumnChoices Complete(ColumnChoices choices, CsvRecord[] records)
     {
         IEnumerable<string> amounts = records.SelectMany(row => new[] { row[_header.Amount], row[_outgoing] });
         int[] all =
         [
             .. from row in records
-               where CellDate.IsDate(row[_header.Date])
+               where HasDigits(row[_header.Date])
                let cell = _outgoing >= 0 ? row[_outgoing] : LacksCredit(row) ? row[_header.Amount] : ""
                select Math.Sign(MemberCells.ValueOf(cell) ?? 0),
         ];
@@ -149,9 +152,10 @@ internal sealed class DownloadFile
             Filtered = filter is null || shapeError is not null ? null : ListHeader.OneLine(record[filter.Key]),
             Problem = shapeError ?? amountError ?? dateError ?? DepositCheck.CheckDate(date, _today)
                 ?? (date is null ? "this row has no date." : null),
-            Doubt = record.Line == _cut?.Line ? _cut.Value.Text : FindSplitAmount(record),
+            Doubt = record.Line == _cut?.Line ? _cut.Value.Text : FindDoubt(record, amounts),
             FormerId = FormerIdOf(record, payer, date),
         };
+        _isQuoteOpen = HasOddQuotes(record);
         if (shapeError is null && filter is null && dateError is not null && Choices.DateOrder is null
             && Questions is [] && CellDate.FittingOrders(day) is not [])
         {
@@ -181,6 +185,13 @@ internal sealed class DownloadFile
             || (record.Cells.Length > _width && RowReader.MayBeSplit(_header, record, _header.Amount))
             ? $"this row has {record.Cells.Length} cells instead of {_width}, so they may be in the wrong columns."
         : null;
+
+    private string? FindDoubt(CsvRecord record, decimal[] amounts) =>
+        _isQuoteOpen && HasOddQuotes(record) ? "this row may be part of a quoted cell of the row above."
+        : Choices.OutSign is "+" && _outgoing < 0 && LacksCredit(record) && amounts is [> 0]
+            ? "this row is read as a refund, because of its minus sign. If it is money out, correct \"Sign of money "
+                + "out\" under Columns."
+        : FindSplitAmount(record);
 
     // An unquoted comma shifts the later cells, which still fit if the last was empty.
     private string? FindSplitAmount(CsvRecord record) => _header.Amount + 1 is var next

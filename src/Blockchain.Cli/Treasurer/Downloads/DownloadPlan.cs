@@ -51,8 +51,9 @@ internal sealed record DownloadPlan(DownloadReview Review, DepositRowDto[] Ready
                 + "lines",
             rows.Where(row => row is { IsFiltered: true, Amount: not null }).Select(row => row.Line));
         string[] warnings = [.. file.Warnings.Append(filtered).OfType<string>()];
-        string[] notes = [.. earlier.Select(each => each.Text), .. file.Notes];
-        DownloadReview review = new(rows, byHand, totals, matching.FirstDay, warnings, notes, stored.Revision);
+        string[] due = Array.ConvertAll(earlier, each => each.Text);
+        DownloadReview review =
+            new(rows, byHand, totals, matching.FirstDay, warnings, file.Notes, due, stored.Revision);
         return new DownloadPlan(review, isAnswered ? ready : []);
 
         decimal Sum(string status, Func<IncomingRow, Share[]> shares) =>

@@ -11,18 +11,18 @@ internal sealed record OpenGiveBack(string Text, decimal Amount)
     public static IEnumerable<OpenGiveBack> Find(Matching matching)
     {
         // A row whose cells have changed has several decisions, of which the latest counts.
-        IEnumerable<(string[]? Ties, Share[] Target)> rows = matching.Returned
-            .Select(id => ((string[]?)[id], (Share[])[]))
-            .Concat(matching.Stale.Reverse().Where(e => e.Shares is not null).Select(e => (e.Ties, e.Shares!)));
+        IEnumerable<(string[]? Ties, Share[]? Target)> rows = matching.Returned
+            .Select(id => ((string[]?)[id], (Share[]?)[]))
+            .Concat(matching.Stale.Reverse().Select(each => (each.Ties, each.Shares)));
         HashSet<string> counted = [];
-        foreach ((string[]? ties, Share[] target) in rows)
+        foreach ((string[]? ties, Share[]? target) in rows)
         {
             MoneyEntry[] deposits = [.. matching.EntriesOf(ties)];
-            if (deposits.All(each => matching.IsFree(each) && counted.Add(each.Id))
+            if (deposits.All(each => matching.IsFree(each) && counted.Add(each.Id)) && target is not null
                 && Share.Of(deposits) is var booked && Share.Difference(booked, target) is [_, ..] excess)
             {
                 yield return new(
-                    $"For a row of another download, {IncomingRow.AskToGiveBack(excess, deposits, isWaiting: false)}",
+                    IncomingRow.AskToGiveBack(excess, deposits, isWaiting: false),
                     Share.Sum(excess) - Share.Sum(Share.Difference(target, booked)));
             }
         }

@@ -62,7 +62,8 @@ internal sealed class OutgoingRows(Matching matching, IncomingRow[] incoming)
 
         // The payment that it was said to return counts again.
         IEnumerable<Decision> payments = seen.Select(matching.Find).OfType<Decision>()
-            .Where(each => decision.Returns is not null && each.Shares is []).Select(e => e with { Shares = null });
+            .Where(e => decision.Returns is not null && e.Shares is [] && !seen.Contains(ReturnedPayments.WasLeftOut))
+            .Select(each => each with { Shares = null });
         Answer[] undo = [new(Undo, [new Decision(line.Id) { Seen = [.. seen, Unfiltered] }, .. payments])];
         if (matching.EntriesOf(decision.Ties).FirstOrDefault(matching.Claim) is { } withdrawal)
         {

@@ -7,6 +7,9 @@ namespace Blockchain.Cli.Treasurer.Downloads;
 /// the books.</summary>
 internal sealed class ReturnedPayments
 {
+    /// <summary>Among the doubts of a return: its payment had been left out before.</summary>
+    public const string WasLeftOut = "was left out";
+
     private const int FewestOffered = 3;
 
     // A SEPA direct debit can be reclaimed for eight weeks.
@@ -55,9 +58,10 @@ internal sealed class ReturnedPayments
         (DateOnly date, string payment) = (line.Date!.Value, RowIds.PaymentOf(line.Id));
         foreach (IncomingRow row in _rows.Until(payment, date))
         {
+            string[] seen = row.Decision.Shares is [] ? [row.Line.Id, WasLeftOut] : [row.Line.Id];
             yield return (row.Line.Id, row.IsInOpening ? null : new(
                 $"It returns the payment on line {row.Line.Line}, of {row.Line.Date:O}",
-                new Decision(line.Id) { Shares = [], Returns = row.Ties, Seen = [row.Line.Id] },
+                new Decision(line.Id) { Shares = [], Returns = row.Ties, Seen = seen },
                 new Decision(row.Line.Id) { Shares = [], Ties = row.Ties }));
         }
 

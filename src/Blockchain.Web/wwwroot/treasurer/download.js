@@ -91,7 +91,7 @@ export function downloadScreen(books) {
         return [
             confirmed && (isBooked ? note("good", `Deposited ${confirmed.total}.`) : note("warn", CHANGED)),
             h("p", {}, tally(rows)), points("warn", "Is this what you meant?", review.warnings),
-            firstDay && firstDayForm(firstDay, run),
+            points("plain", "Still open from other downloads", review.due), firstDay && firstDayForm(firstDay, run),
             review.byHand.length > 0 && h("details", {},
                 h("summary", {}, `${count(review.byHand.length, "deposit")} entered by hand, without a row here`),
                 h("div", { class: "stack" }, byHand(review.byHand, rows, run))),

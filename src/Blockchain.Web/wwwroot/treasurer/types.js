@@ -32,7 +32,7 @@
  * @typedef {{ balances: string, ready: string, owing: string, inTransit: string }} DownloadTotals
  * @typedef {{ imported: string, day: string }} FirstDay
  * @typedef {{ rows: DownloadRow[], byHand: HandDeposit[], totals: DownloadTotals, firstDay: FirstDay | null,
- *     warnings: string[], notes: string[], revision: number }} DownloadReview
+ *     warnings: string[], notes: string[], due: string[], revision: number }} DownloadReview
  * @typedef {{ sheet: Sheet, review: DownloadReview | null, digest: string | null, isBooked: boolean,
  *     isOutdated: boolean }} DownloadAnswer
  * @typedef {{ line: number, name: string, displayName: string, balance: string, creditLimit: string, threshold: number,
