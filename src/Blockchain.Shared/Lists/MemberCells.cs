@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using System.Text.RegularExpressions;
 using Blockchain.Core;
 using Blockchain.Core.Ledger;
