@@ -1,7 +1,6 @@
 using Blockchain.Client.Api;
 using Blockchain.Client.Application;
 using Blockchain.Client.Csv;
-using Blockchain.Host;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
 
@@ -62,14 +61,7 @@ internal static class ListEndpoint
             DryRun = dryRun,
             Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: allowSimilar) { Terms = ListTerms.Page },
             Questions = list.Questions,
-            Paying = plan =>
-            {
-                if (BatchPlan.Sum(plan.Unpaid) > reviewed)
-                {
-                    throw new CliException(
-                        ExitCode.Failed, "more rows can be paid now than you reviewed. Check the list again.");
-                }
-            },
+            Reviewed = reviewed,
         };
         BatchResult result = await op.Batches.RunAsync(order, op.Wait(limit: BankWait.Patience), request.Aborted);
         Party[] parties = await op.Accounts.PartiesAsync();

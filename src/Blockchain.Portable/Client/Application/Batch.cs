@@ -55,6 +55,9 @@ internal sealed record BatchOrder(IReadOnlyList<BatchRow> Rows)
     /// <summary>Called once, when the rows have been checked and nothing is paid yet.</summary>
     public Action<BatchPlan>? Checked { get; init; }
 
+    /// <summary>The most that the unpaid rows may add up to; null for any amount.</summary>
+    public decimal? Reviewed { get; init; }
+
     /// <summary>Called just before the unpaid rows are submitted.</summary>
     public Action<BatchPlan>? Paying { get; init; }
 }

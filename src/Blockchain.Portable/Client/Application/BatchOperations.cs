@@ -57,6 +57,12 @@ internal sealed class BatchOperations(
             return new BatchResult(BatchEnd.Rejected, plan, rejection);
         }
 
+        if (BatchPlan.Sum(plan.Unpaid) > order.Reviewed)
+        {
+            return new BatchResult(BatchEnd.Rejected, plan, new Rejection(
+                RejectionCode.Refused, "more rows can be paid now than you reviewed. Check the list again."));
+        }
+
         order.Paying?.Invoke(plan);
         int before = await CountKeyedAsync();
         PaymentOrder[] orders = OrdersOf(plan, order);
