@@ -10,11 +10,11 @@ internal sealed class BookedRows(IEnumerable<MoneyEntry> deposits)
     /// <summary>How far the date of a deposit by hand may be from that of its row, where nobody can be asked.</summary>
     public const int MaxDaysOff = 7;
 
-    private readonly ILookup<(DateOnly?, decimal, string), MoneyEntry[]> _rows = (
+    private readonly ILookup<string, MoneyEntry[]> _rows = (
         from shares in Group(deposits)
         from amount in new[] { shares.Sum(each => each.Amount), shares.Sum(each => each.Net) }.Distinct()
         from tag in shares.Select(each => $"@{each.Account}").Union(["*", TagOf(shares[0].Memo)])
-        select (Key: (shares[0].Date, amount, tag), shares)).ToLookup(each => each.Key, each => each.shares);
+        select new { Key = KeyOf(shares[0].Date, amount, tag), shares }).ToLookup(e => e.Key, e => e.shares);
 
     /// <summary>The deposits of each row. One that has been given back stands alone.</summary>
     public static IEnumerable<MoneyEntry[]> Group(IEnumerable<MoneyEntry> deposits) => deposits.GroupBy(
@@ -29,7 +29,10 @@ internal sealed class BookedRows(IEnumerable<MoneyEntry> deposits)
     public IEnumerable<MoneyEntry[]> Resembling(
         DateOnly date, decimal amount, string memo, IEnumerable<string> accounts) => _rows.Count == 0 ? [] : accounts
         .Select(account => $"@{account}").Concat(memo is "" ? ["*"] : [TagOf(memo), TagOf("")])
-        .SelectMany(tag => _rows[(date, amount, tag)]).Distinct();
+        .SelectMany(tag => _rows[KeyOf(date, amount, tag)]).Distinct();
+
+    private static string KeyOf(DateOnly? date, decimal amount, string tag) =>
+        FormattableString.Invariant($"{date:O} {amount:0.00} {tag}");
 
     private static string TagOf(string memo) => $"#{KeyForms.OfMemo(memo)}";
 }

@@ -23,9 +23,9 @@ internal static class HandDeposits
                 && !IncomingRows.IsListed(each) && !PageKeys.Is(each.Key, PageKeys.Cash)
                 && (IsCovered(each) || AwaitsRow(each))),
         ];
-        Dictionary<(DateOnly?, decimal?, string?), Queue<IncomingRow>> exact = rows
+        Dictionary<string, Queue<IncomingRow>> exact = rows
             .Where(row => open is not [] && row is { Deposits: [], Line.Filtered: null })
-            .GroupBy(row => (row.Line.Date, row.Line.Amount, row.Target is [var only] ? only.Account : null))
+            .GroupBy(row => KeyOf(row.Line.Date, row.Line.Amount, row.Target is [var only] ? only.Account : null))
             .ToDictionary(equal => equal.Key, equal => new Queue<IncomingRow>(equal));
         return (Array.ConvertAll(open, Describe), open.Where(AwaitsRow).Sum(each => each.Net));
 
@@ -48,10 +48,13 @@ internal static class HandDeposits
         }
 
         IncomingRow? Take(MoneyEntry deposit) =>
-            exact.GetValueOrDefault((deposit.Date, deposit.Net, deposit.Account)) is { Count: > 0 } all
+            exact.GetValueOrDefault(KeyOf(deposit.Date, deposit.Net, deposit.Account)) is { Count: > 0 } all
                 ? all.Dequeue()
                 : null;
     }
+
+    private static string KeyOf(DateOnly? date, decimal? amount, string? account) =>
+        FormattableString.Invariant($"{date:O} {amount:0.00} {account}");
 
     private static string RowlessId(MoneyEntry deposit) => $"rowless {deposit.Id}";
 }

@@ -37,7 +37,7 @@ internal static class IncomingRows
     // cut short has only some of a row's shares, so those are matched last.
     private static void MatchRepeats(IncomingRow[] rows, Matching matching)
     {
-        Dictionary<(string, DateOnly?, string), LinkedList<MoneyEntry[]>> listed = BookedRows
+        Dictionary<string, LinkedList<MoneyEntry[]>> listed = BookedRows
             .Group(matching.Book.Deposits.Where(each => IsListed(each) && matching.IsFree(each)))
             .OrderByDescending(shares => shares[0].Net)
             .GroupBy(all => KeyOf(all.Select(each => new Share(each.Account, each.Amount)), all[0].Date, all[0].Memo))
@@ -64,7 +64,7 @@ internal static class IncomingRows
         }
     }
 
-    private static (string, DateOnly?, string) KeyOf(IEnumerable<Share> shares, DateOnly? date, string memo) => (
-        string.Join(' ', shares.Select(each => Invariant($"{each.Account} {each.Amount:0.00}")).Order()), date,
-        KeyForms.OfMemo(memo));
+    private static string KeyOf(IEnumerable<Share> shares, DateOnly? date, string memo) =>
+        string.Join(' ', shares.Select(each => Invariant($"{each.Account} {each.Amount:0.00}")).Order())
+        + $"|{date:O}|{KeyForms.OfMemo(memo)}";
 }

@@ -29,11 +29,11 @@ internal static class RowIds
     public static DownloadLine[] Adopt(DownloadLine[] lines, Decision[] decisions)
     {
         HashSet<string> decided = [.. decisions.Select(each => each.Id)];
-        return Pass(Pass(lines, id => (SlotOf(id), Part(id, Memo))), id => (SlotOf(id), null));
+        return Pass(Pass(lines, id => $"{SlotOf(id)}|{Part(id, Memo)}"), SlotOf);
 
-        DownloadLine[] Pass(DownloadLine[] rows, Func<string, (string, string?)> keyOf)
+        DownloadLine[] Pass(DownloadLine[] rows, Func<string, string> keyOf)
         {
-            Dictionary<(string, string?), List<string>> open = decisions.Select(each => each.Id)
+            Dictionary<string, List<string>> open = decisions.Select(each => each.Id)
                 .Except(rows.Select(line => line.Id)).GroupBy(keyOf).ToDictionary(ids => ids.Key, ids => ids.ToList());
             return open.Count == 0 ? rows : Array.ConvertAll(rows, line =>
                 line.Filtered is null && !decided.Contains(line.Id) && open.TryGetValue(keyOf(line.Id), out var ids)
