@@ -115,8 +115,7 @@ public static class BankServices
         BankOptions options = OptionsOf(provider);
         BankPolicy policy = StoredPolicy.Parse(store.ReadPolicy());
         BankStart start = BankStart.From(
-            store, keys.PublicKey, keys.Sign, (member, from, cancel) => FetchAsync(member, keys, from, cancel),
-            options.ChosenDeposit ?? policy.Deposit, options.Lease,
+            store, keys.PublicKey, keys.Sign, options.ChosenDeposit ?? policy.Deposit, options.Lease,
             provider.GetRequiredService<BankReplay>());
         BankKeys.EnsureFits(provider.GetRequiredService<LedgerFolder>(), keys, start.Ledger);
         provider.GetRequiredService<Invitation>().SkipRevoked(policy.RevokedInvitations, keys);
@@ -163,12 +162,5 @@ public static class BankServices
         }
 
         (start.Store as SqliteLedgerStore)?.MarkAsOriginal();
-    }
-
-    private static async Task<IReadOnlyList<Block>> FetchAsync(
-        Uri member, KeyPair self, long from, CancellationToken cancel)
-    {
-        using IClientApi client = Rest.Client(member, self);
-        return await client.GetBlocksAsync(from, Limits.FetchBlocks, cancel);
     }
 }

@@ -80,8 +80,7 @@ internal static class AdminCommands
 
     private static IEnumerable<string> RestoreNotes(BankStatusDto status)
     {
-        // A bank before 0.6.0 has no such command.
-        if (status is { State: BankStates.Alarm, MissingFrom: not null })
+        if (status.State == BankStates.Alarm)
         {
             yield return Invocation.Here(
                 "next       'blockchain admin resolve' shows both histories, and can end the ALARM.");

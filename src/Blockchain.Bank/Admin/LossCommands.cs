@@ -51,11 +51,6 @@ internal static class LossCommands
 
     private static async Task<AdminReply> ClearAsync(IBankCommands bank, AdminConsole console, CancellationToken cancel)
     {
-        if ((await bank.GetStatusAsync(cancel)).Lost is null)
-        {
-            throw new CliException(ExitCode.Failed, "the active bank is older than 0.9.0, and keeps no such list.");
-        }
-
         ClearedLossesDto result = await console.Attempt.SendAsync(() => bank.ClearLossesAsync(cancel));
         return result.Cleared is []
             ? new(result, "there are no losses to clear")

@@ -150,9 +150,8 @@ internal static class RestoreCommands
             return
             [
                 cause,
-                "The bank has no report of that history, so it cannot show what would be lost. Clients before 0.6.0",
-                "send none. Upgrade that client and start it again, or compare the two with "
-                    + $"'{Invocation.Command()} diff'.",
+                "The bank has no report of that history, so it cannot show what would be lost.",
+                $"Start that client again, which sends one, or compare the two with '{Invocation.Command()} diff'.",
                 "Without a report, each client with another checkpoint of this fork can stop the bank again.",
             ];
         }

@@ -21,9 +21,6 @@ public sealed record BankStart
     /// <summary>Signs with the bank's key; called from any thread.</summary>
     public required Func<Hash, Signature> Sign { get; init; }
 
-    /// <summary>Gets blocks from a client whose address says who it is (rule 14).</summary>
-    public required Func<Uri, long, CancellationToken, Task<IReadOnlyList<Block>>> Fetch { get; init; }
-
     /// <summary>What a new account starts with.</summary>
     public required Money Deposit { get; init; }
 
@@ -45,7 +42,6 @@ public sealed record BankStart
         ILedgerStore store,
         PublicKey bankKey,
         Func<Hash, Signature> sign,
-        Func<Uri, long, CancellationToken, Task<IReadOnlyList<Block>>> fetch,
         Money deposit,
         TimeSpan lease,
         BankReplay? replay = null)
@@ -64,7 +60,6 @@ public sealed record BankStart
             Ledger = ledger,
             BankKey = bankKey,
             Sign = sign,
-            Fetch = fetch,
             Deposit = deposit,
             Lease = lease,
             History = replay.History,

@@ -2,14 +2,11 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Keys;
 
 namespace Blockchain.Bank.Service;
 
-/// <summary>Fetches missing blocks from a client: over its link or, from clients before 0.4.0, by dialling it.
-/// </summary>
-internal sealed class BlockFetcher(
-    ClientQueries queries, Func<Uri, long, CancellationToken, Task<IReadOnlyList<Block>>> dial, BankLog log)
+/// <summary>Fetches missing blocks from a client, over its link.</summary>
+internal sealed class BlockFetcher(ClientQueries queries, BankLog log)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
 
@@ -37,15 +34,9 @@ internal sealed class BlockFetcher(
 
     private async Task<IReadOnlyList<Block>> ReadAsync(BankOutput.Fetch fetch, CancellationToken cancel)
     {
-        if (queries.Reaches(fetch.Key))
-        {
-            ToBank.Answer? answer =
-                await queries.AskAsync(fetch.Key, id => new FromBank.GetBlocks(id, fetch.From), Timeout, cancel);
-            return (answer as ToBank.Blocks)?.Page ?? throw new TimeoutException("it did not answer on its link");
-        }
-
-        Uri address = Pin.Member(fetch.Endpoint, fetch.Key) ?? throw new HttpRequestException(
-            "it is not connected yet, or is older than 0.4.0 and must be upgraded");
-        return await dial(address, fetch.From, cancel);
+        ToBank.Answer? answer = queries.Reaches(fetch.Key)
+            ? await queries.AskAsync(fetch.Key, id => new FromBank.GetBlocks(id, fetch.From), Timeout, cancel)
+            : throw new IOException("it is not connected yet");
+        return (answer as ToBank.Blocks)?.Page ?? throw new TimeoutException("it did not answer on its link");
     }
 }

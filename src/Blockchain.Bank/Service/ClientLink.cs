@@ -19,7 +19,7 @@ internal sealed class ClientLink(
     private int _received;
 
     /// <inheritdoc/>
-    public ProgramVersion Version { get; init; } = ProgramVersion.Undeclared;
+    public required ProgramVersion Version { get; init; }
 
     /// <inheritdoc/>
     public void Send(FromBank message) => connection.Post(cache.Encode(message));
@@ -41,7 +41,7 @@ internal sealed class ClientLink(
 
         try
         {
-            _queries = Version.Protocol >= FromBank.Query.SinceProtocol ? service.Queries.Open(key, connection) : null;
+            _queries = service.Queries.Open(key, connection);
             await connection.RunAsync(ReceiveAsync, cancel);
         }
         finally

@@ -31,7 +31,6 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
             return;
         }
 
-        ProgramVersion version = VersionText.Exchange(context);
         using WebSocket socket = await context.WebSockets.AcceptWebSocketAsync();
         CancellationToken aborted = context.RequestAborted;
         int client = 0;
@@ -39,15 +38,14 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
         {
             if (WebCaller.Of(context) is not null)
             {
-                version = await Handshake.ExchangeVersionsAsync(socket, stop);
+                await Handshake.ExchangeVersionsAsync(socket, stop);
             }
 
             if (PublicKey.TryParse(context.Request.Query[BankRoutes.RecoveryKey].ToString(), out PublicKey offered))
             {
                 bool isWanted = await RecoveryLink.IsWantedAsync(service, offered, aborted);
-                LinkTerms recovery =
-                    await ProveAsync(socket, _ => isWanted ? offered : null, BindingOf(context), aborted, stop);
-                await RecoveryLink.RunAsync(service, offered, new LinkConnection(socket, recovery), aborted);
+                await ProveAsync(socket, _ => isWanted ? offered : null, BindingOf(context), aborted, stop);
+                await RecoveryLink.RunAsync(service, offered, new LinkConnection(socket, hasChecksums: true), aborted);
                 return;
             }
 
@@ -59,9 +57,9 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
             ConnectionRoom.Keep(context);
             LogUp(client);
             ClientLink link = new(
-                client, key!.Value, new LinkConnection(socket, terms, service.LinkCounters), _cache, service,
-                endpoint => Reachable(endpoint, context))
-            { Version = terms.Version ?? version };
+                client, key!.Value, new LinkConnection(socket, service.LinkCounters, hasChecksums: true), _cache,
+                service, endpoint => Reachable(endpoint, context))
+            { Version = terms.Version };
 
             // When the bank stops, its loop closes the links, so that what it said last is still sent.
             await link.RunAsync(aborted);

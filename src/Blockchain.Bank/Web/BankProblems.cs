@@ -17,9 +17,9 @@ internal static class BankProblems
     public static ProblemHttpResult BadSignature(string detail) => Problems.Of(
         StatusCodes.Status403Forbidden, ProblemTypes.BadSignature, "Invalid signature", detail);
 
-    public static ProblemHttpResult Refused(JoinRefusal reason) => Problems.Of(
+    public static ProblemHttpResult Refused(JoinRefusal reason, string? detail = null) => Problems.Of(
         ProblemTypes.StatusOf(reason), ProblemTypes.Of(reason), "The bank refused the join",
-        Wording.Of(reason));
+        detail ?? Wording.Of(reason));
 
     public static ProblemHttpResult Revoked() => Problems.Of(
         StatusCodes.Status403Forbidden, ProblemTypes.Of(JoinRefusal.Revoked), "Access is revoked",

@@ -1,6 +1,7 @@
 using System.Net;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
+using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
@@ -86,14 +87,8 @@ internal static class MembershipEndpoints
         }
 
         return result.Accepted is { } accepted
-            ? TypedResults.Ok(AnswerTo(body, accepted))
+            ? TypedResults.Ok(JoinChecksum.AddTo(JoinAnswerDto.From(accepted)))
             : BankProblems.Refused(result.Refusal!.Value);
-    }
-
-    private static JoinAnswerDto AnswerTo(JoinBody body, JoinAccepted accepted)
-    {
-        JoinAnswerDto answer = JoinAnswerDto.From(accepted);
-        return body.Checksum is null ? answer : JoinChecksum.AddTo(answer);
     }
 
     // A restored bank may call whoever holds what it lost. Of a stranger it calls no address but the stranger's own.
@@ -106,6 +101,11 @@ internal static class MembershipEndpoints
     private static ProblemHttpResult? FaultOf(
         JoinBody body, JoinRequest request, Signature signature, BankService service)
     {
+        if (ProgramVersion.Current.FindMismatch(request.Version) is { } remedy)
+        {
+            return BankProblems.Refused(JoinRefusal.UpgradeRequired, $"{remedy}. No account or transfer is lost.");
+        }
+
         if (body.Ledger != service.LedgerId.ToString())
         {
             return BankProblems.Refused(JoinRefusal.OtherLedger);
@@ -123,9 +123,8 @@ internal static class MembershipEndpoints
         }
 
         Hash join = JoinProof.Digest(service.LedgerId, request);
-        bool isVersionSigned = body.Version is null
-            || (Signature.TryParse(body.VersionSignature, out Signature second)
-                && signatures.Verify(request.PublicKey, JoinProof.VersionDigest(join, body.Version), second));
+        bool isVersionSigned = Signature.TryParse(body.VersionSignature, out Signature second)
+            && signatures.Verify(request.PublicKey, JoinProof.VersionDigest(join, body.Version!), second);
         return isVersionSigned && signatures.Verify(request.PublicKey, join, signature)
             ? null
             : BankProblems.BadSignature("the join is not signed with the key that it names.");

@@ -1,7 +1,6 @@
 using Blockchain.Bank.Web;
 using Blockchain.Client;
 using Blockchain.Host.Http;
-using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Cli.Member;
 
@@ -12,14 +11,7 @@ internal static class PageTitle
     public static async Task<string> FetchAsync(RunningClient client, CancellationToken cancellationToken)
     {
         using ITitleApi bank = client.ConnectBank<ITitleApi>(WebJson.Default);
-        try
-        {
-            TitleDto answer = await bank.GetAsync(cancellationToken);
-            return answer.Title is { } title && WebTitle.FaultOf(title) is null ? title : string.Empty;
-        }
-        catch (ApiException older) when (older.Status == StatusCodes.Status404NotFound)
-        {
-            return string.Empty;
-        }
+        TitleDto answer = await bank.GetAsync(cancellationToken);
+        return answer.Title is { } title && WebTitle.FaultOf(title) is null ? title : string.Empty;
     }
 }

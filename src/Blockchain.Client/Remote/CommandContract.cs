@@ -27,7 +27,7 @@ internal sealed record CommandRequest(
 }
 
 /// <summary>A notice, or else the command's reply, which is last.</summary>
-/// <param name="Outcome">What the command has written. Clients before 0.11.0 omit it.</param>
+/// <param name="Outcome">What the command has written.</param>
 internal sealed record CommandOutput(
     string? Notice = null, int Exit = 0, IReadOnlyList<string>? Lines = null, JsonElement? Answer = null,
     ProblemDto? Problem = null, string? Outcome = null);

@@ -23,13 +23,6 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
 
     private static readonly TimeSpan SilenceNotice = TimeSpan.FromSeconds(10);
 
-    // The problem types with which a client before 0.11.0 refuses an order.
-    private static readonly string[] Refusals =
-    [
-        "bad-request", "cancelled", "collection-held", "command", "held", "key-lookalike", "not-found",
-        "payment-key-used", "refused", "unconfirmed", "upgrade-required",
-    ];
-
     /// <summary>How many commands a running client has answered.</summary>
     public int Answered { get; private set; }
 
@@ -60,14 +53,6 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
     public Task<string?> AwaitInputAsync(Task<string?> line, CancellationToken cancellation) => line;
 
     public Task FinishAsync(CancellationToken cancellation) => Task.CompletedTask;
-
-    private static WriteOutcome OutcomeOf(CommandOutput reply) => reply switch
-    {
-        { Outcome: { } stated } => WriteOutcomes.Parse(stated),
-        { Exit: ExitCode.Done } => WriteOutcome.Applied,
-        _ when Refusals.Any(kind => reply.Problem?.Type == ProblemTypes.Prefix + kind) => WriteOutcome.NotApplied,
-        _ => WriteOutcome.Unknown,
-    };
 
     private async Task<Reply> SendAsync(
         Command command, string source, WriteAttempt attempt, CancellationToken cancellation)
@@ -100,7 +85,7 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
                 return Failed(Interrupted);
             }
 
-            attempt.End(OutcomeOf(reply));
+            attempt.End(WriteOutcomes.Parse(reply.Outcome));
             return new Reply(reply.Exit, reply.Lines ?? [], (object?)reply.Problem ?? reply.Answer.GetValueOrDefault());
         }
         catch (Exception error) when (error is WrongKeyException or OperationCanceledException

@@ -26,11 +26,8 @@ public abstract record ToBank
     /// <param name="Epoch">The view installed, 0 for none.</param>
     public sealed record Heartbeat(int Epoch, long Settled) : ToBank
     {
-        /// <summary>The first protocol in which a member sends one on installing a view that records orders.</summary>
-        internal const int AfterOrdersSinceProtocol = 5;
-
-        /// <summary>Whether the client has transfers to pay, and has not yet held the lock in its latest view. Only for
-        /// a bank that knows <see cref="Follow"/>.</summary>
+        /// <summary>Whether the client has transfers to pay, and has not yet held the lock in its latest view.
+        /// </summary>
         public bool AwaitsTurn { get; init; }
     }
 
@@ -38,11 +35,7 @@ public abstract record ToBank
     /// that is so.</summary>
     /// <param name="IsTakingPart">Whether it still answers requests, so that removing it from the view can wait.
     /// </param>
-    public sealed record Follow(bool IsTakingPart) : ToBank
-    {
-        /// <summary>The first <see cref="ProgramVersion.Protocol"/> that has followers.</summary>
-        public const int SinceProtocol = 4;
-    }
+    public sealed record Follow(bool IsTakingPart) : ToBank;
 
     /// <summary>A follower asks for the lock group on its link, which saves a connection. It is repeated before every
     /// heartbeat until the bank has answered.</summary>
@@ -69,11 +62,7 @@ public abstract record ToBank
     public sealed record Leave : ToBank;
 
     /// <summary>The client's wall clock, against which the bank checks its own (rule 17).</summary>
-    public sealed record WallClock(long UnixMs) : ToBank
-    {
-        /// <summary>The first <see cref="ProgramVersion.Protocol"/> that has this message.</summary>
-        public const int SinceProtocol = 4;
-    }
+    public sealed record WallClock(long UnixMs) : ToBank;
 
     /// <summary>A challenge for another client of the bank's choice.</summary>
     public sealed record Challenge(Messages.Challenge Question) : ToBank;
@@ -139,11 +128,7 @@ public abstract record FromBank
     public sealed record Contact(MemberInfo Peer) : FromBank;
 
     /// <summary>The accounts that the operator has suspended. A new link starts with none.</summary>
-    public sealed record Suspended(IReadOnlyList<int> Accounts) : FromBank
-    {
-        /// <summary>The first <see cref="ProgramVersion.Protocol"/> that has it.</summary>
-        public const int SinceProtocol = 4;
-    }
+    public sealed record Suspended(IReadOnlyList<int> Accounts) : FromBank;
 
     /// <summary>Another client's <see cref="ToBank.Challenge"/>.</summary>
     public sealed record Challenged(int From, Challenge Question) : FromBank;
@@ -170,11 +155,7 @@ public abstract record FromBank
     internal sealed record NewBlocks(long From, IReadOnlyList<Block> Blocks) : FromBank;
 
     /// <summary>A question that the client's host answers without changing any protocol state.</summary>
-    public abstract record Query(long Id) : FromBank
-    {
-        /// <summary>The first <see cref="ProgramVersion.Protocol"/> that has queries.</summary>
-        public const int SinceProtocol = 3;
-    }
+    public abstract record Query(long Id) : FromBank;
 
     /// <summary>Asks for <see cref="ToBank.Blocks"/> that a restored bank lacks.</summary>
     public sealed record GetBlocks(long Id, long From) : Query(Id);

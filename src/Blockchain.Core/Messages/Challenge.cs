@@ -10,9 +10,6 @@ namespace Blockchain.Core.Messages;
 /// <param name="Checkpoint">The challenger's latest checkpoint, which proves a fork to the other client.</param>
 public sealed record Challenge(Hash Nonce, long Index, Checkpoint Checkpoint)
 {
-    /// <summary>The first <see cref="ProgramVersion.Protocol"/> that has challenges.</summary>
-    public const int SinceProtocol = 5;
-
     private static readonly byte[] Domain = Encoding.ASCII.GetBytes("blockchain/attestation/1");
 
     /// <summary>SHA-256 of what the other client signs if its block has this hash (FORMAT.md, "Attestation").</summary>

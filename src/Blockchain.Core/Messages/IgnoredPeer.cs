@@ -5,9 +5,6 @@ namespace Blockchain.Core.Messages;
 /// <summary>A member that a client ignores for the rest of the view, because it broke the protocol.</summary>
 internal sealed record IgnoredPeer(int Peer, string Reason)
 {
-    /// <summary>The first <see cref="ProgramVersion.Protocol"/> in which a client reports this to the bank.</summary>
-    public const int SinceProtocol = 7;
-
     public static IgnoredPeer Read(ref CanonicalReader reader) =>
         new(reader.U32(), reader.Text(Limits.CauseCharacters));
 

@@ -90,9 +90,6 @@ public abstract record BankInput
     internal sealed record ForkReported(string Holder, Checkpoint Checkpoint, long From, IReadOnlyList<Hash> Hashes)
         : BankInput
     {
-        /// <summary>The first <see cref="ProgramVersion.Protocol"/> whose clients report a fork.</summary>
-        public const int SinceProtocol = 5;
-
         public bool Contains(BlockRef block) =>
             block.Index >= From && block.Index - From < Hashes.Count && Hashes[(int)(block.Index - From)] == block.Hash;
     }

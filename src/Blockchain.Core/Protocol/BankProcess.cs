@@ -132,10 +132,6 @@ public sealed class BankProcess
     /// <summary>Whether a key rotation is refused because guardians are approving a key.</summary>
     public bool ObstructsRecovery(NewKey key) => _membership.ObstructsRecovery(key);
 
-    /// <summary>The suspended payer because of whom a client before 0.6.0 is holding transfers back; null for none.
-    /// </summary>
-    public Account? FindAwaitedPayer(int client) => _suspensions.FindAwaitedPayer(client, VersionOf(client));
-
     /// <summary>Whether a client's link is up.</summary>
     public bool IsConnected(int client) => _roster.IsConnected(client);
 

@@ -56,6 +56,6 @@ public sealed record RecordPage(Record[] Records, int? Next)
     public string? PreviousBlock { get; init; }
 
     /// <summary>The hash of the block that holds this page's last record, or <see cref="PreviousBlock"/> if the page
-    /// is empty. Nodes before 0.10.0 send neither.</summary>
+    /// is empty.</summary>
     public string? LastBlock { get; init; }
 }

@@ -161,10 +161,7 @@ internal sealed class GrowthRun(string data, int rounds, Action<string> tell)
     {
         using SqliteLedgerStore store = SqliteLedgerStore.Open(ledger.BankFolder);
         BankStart.From(
-            store, ledger.BankKeys.PublicKey, ledger.BankKeys.Sign,
-            static (_, _, _) => Task.FromResult<IReadOnlyList<Block>>([]),
-            new Money(10_00),
-            TimeSpan.FromSeconds(10));
+            store, ledger.BankKeys.PublicKey, ledger.BankKeys.Sign, new Money(10_00), TimeSpan.FromSeconds(10));
         store.Close();
     }
 }

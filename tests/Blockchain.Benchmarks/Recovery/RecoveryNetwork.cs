@@ -114,7 +114,7 @@ internal sealed class RecoveryNetwork(string data, string? store) : IAsyncDispos
         JoinRequest request = new(
             Text($"stranger-{++_strangers}"), keys.PublicKey, 1, 1, "http://127.0.0.1:1", null);
         await bank.JoinAsync(
-            JoinBody.From(ledger, request, keys.Sign(JoinProof.Digest(ledger, request))), cancellation);
+            JoinBody.Signed(ledger, request, keys.Sign), cancellation);
     }
 
     /// <summary>Cuts the links of the first client for half a second.</summary>

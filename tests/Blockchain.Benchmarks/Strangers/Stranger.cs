@@ -109,7 +109,7 @@ internal sealed class Stranger(IPEndPoint bank, Hash ledger, int connections, in
         using KeyPair keys = KeyPair.Create();
         JoinRequest join = new("stranger", keys.PublicKey, 1, 1, "https://192.0.2.1", null);
         string body = JsonSerializer.Serialize(
-            JoinBody.From(ledger, join, keys.Sign(JoinProof.Digest(ledger, join))), WireJson.Default.JoinBody);
+            JoinBody.Signed(ledger, join, keys.Sign), WireJson.Default.JoinBody);
         string head = $"HTTP/1.1\r\nHost: {bank}\r\n";
         return
         [

@@ -149,9 +149,9 @@ public sealed class BankLinkTests : IAsyncDisposable
         _bank.Map(takesLinks ? SharedRoutes.Link : "/elsewhere", async context =>
         {
             using WebSocket socket = await context.WebSockets.AcceptWebSocketAsync();
-            await Handshake.AcceptAsync(
+            await TestHandshake.AcceptAsync(
                 socket, Hash.Empty, Limits.Bank, _bankKeys, _ => _folder.Keys.PublicKey, context.RequestAborted);
-            LinkConnection connection = new(socket);
+            LinkConnection connection = new(socket, hasChecksums: true);
             _accepted.Writer.TryWrite(connection);
             await connection.RunAsync(
                 frame => _received.Writer.TryWrite(MessageCodec.DecodeToBank(frame.Span)), context.RequestAborted);

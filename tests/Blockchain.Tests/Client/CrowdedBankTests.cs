@@ -72,7 +72,7 @@ public sealed class CrowdedBankTests
         using IBankApi api = Rest.Bank(bank.Address.To(bank.Service.BankKey));
         Hash ledger = bank.Service.LedgerId;
         JoinRequest request = new("eve", keys.PublicKey, 1, 1, "https://127.0.0.1:1", null);
-        JoinBody body = JoinBody.From(ledger, request, keys.Sign(JoinProof.Digest(ledger, request)));
+        JoinBody body = JoinBody.Signed(ledger, request, keys.Sign);
         using PeriodicTimer timer = new(Beat);
         while (!stop.IsCancellationRequested || joins.Count == 0)
         {

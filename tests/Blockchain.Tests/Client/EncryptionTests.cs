@@ -184,7 +184,7 @@ public sealed class EncryptionTests : IAsyncLifetime
             Hash ledger = _network.Bank.Service.LedgerId;
             JoinRequest request = new("eve", keys.PublicKey, 1, attempt, "https://127.0.0.1:1", null);
             return bank.JoinAsync(
-                JoinBody.From(ledger, request, keys.Sign(JoinProof.Digest(ledger, request))), default);
+                JoinBody.Signed(ledger, request, keys.Sign), default);
         }
 
         async Task<string?> RefusalAsync(Uri address, Func<IBankApi, Task> ask)
@@ -207,7 +207,7 @@ public sealed class EncryptionTests : IAsyncLifetime
         Hash ledger = host.Service.LedgerId;
         JoinRequest first = new("eve", keys.PublicKey, 1, 1, "https://127.0.0.1:1", null);
         JoinRequest retry = new("eve", keys.PublicKey, 1, 2, first.Endpoint, null);
-        JoinBody body = JoinBody.From(ledger, retry, keys.Sign(JoinProof.Digest(ledger, retry)));
+        JoinBody body = JoinBody.Signed(ledger, retry, keys.Sign);
         using IBankApi uninvited = Rest.Bank(host.Address.To(host.Service.BankKey), keys);
         using CancellationTokenSource timeout = new(SmallNetwork.Patience);
 

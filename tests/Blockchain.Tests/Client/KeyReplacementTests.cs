@@ -8,6 +8,7 @@ using Blockchain.Core.Messages;
 using Blockchain.Host.Keys;
 using Blockchain.Host.Links;
 using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests.Links;
 using Blockchain.Tests.Operations;
 
 namespace Blockchain.Tests.Client;
@@ -39,7 +40,7 @@ public sealed class KeyReplacementTests
         using WebSocket socket = await LinkDial.ConnectAsync(Dialing.LinkAddress(site.Bank.Address), default, old);
         using PausedSocket paused = new(socket, () => KeyReplacement.RunAsync(site.Data, "alice", null, default));
 
-        await Handshake.ConnectAsync(
+        await TestHandshake.ConnectAsync(
             paused, site.Bank.Service.LedgerId, 1, old, Limits.Bank, site.Bank.Service.BankKey, default);
 
         (await socket.ReceiveAsync(new byte[1], default).WaitAsync(SmallNetwork.Patience)).MessageType

@@ -6,7 +6,7 @@ using Blockchain.Host.Links;
 
 namespace Blockchain.Tests.Links;
 
-/// <summary>A link has checksums if both sides support them, and damage to the handshake cannot change that.</summary>
+/// <summary>Every link has checksums, and a program without them is told to upgrade.</summary>
 public sealed class HandshakeChecksumTests : IDisposable
 {
     private static readonly Hash Ledger = Hash.Of([1]);
@@ -19,19 +19,23 @@ public sealed class HandshakeChecksumTests : IDisposable
         _caller.Dispose();
     }
 
-    [Theory]
-    [InlineData(true, true)]
-    [InlineData(true, false)]
-    [InlineData(false, true)]
-    [InlineData(false, false)]
-    public async Task Both_sides_use_checksums_only_if_both_support_them(bool caller, bool called)
+    [Fact]
+    public async Task Each_side_learns_the_others_version()
     {
-        ProgramVersion? version = caller && called ? ProgramVersion.Current : null;
+        (Task<LinkTerms> connecting, Task<LinkTerms> accepting) = await RunAsync(static (_, _) => { });
 
-        (Task<LinkTerms> connecting, Task<LinkTerms> accepting) = await RunAsync(caller, called, static (_, _) => { });
+        (await connecting).Should().Be(new LinkTerms(1, ProgramVersion.Current));
+        (await accepting).Should().Be(new LinkTerms(2, ProgramVersion.Current));
+    }
 
-        (await connecting).Should().Be(new LinkTerms(1, version));
-        (await accepting).Should().Be(new LinkTerms(2, version));
+    [Fact]
+    public async Task A_caller_without_checksums_is_told_to_upgrade()
+    {
+        (Task<LinkTerms> connecting, _) =
+            await RunAsync(static (step, frame) => frame.AsSpan(step == 1 ? ^12.. : ^0..).Clear());
+
+        (await Assert.ThrowsAsync<LinkFaultException>(() => connecting)).Message
+            .Should().EndWith("the caller is older than 0.11.0. Upgrade it, or reload the page");
     }
 
     [Theory]
@@ -42,13 +46,13 @@ public sealed class HandshakeChecksumTests : IDisposable
     public async Task Damage_to_any_byte_of_a_step_is_reported_as_damage(int damagedStep)
     {
         int length = 0;
-        await RunAsync(true, true, (step, frame) => length = step == damagedStep ? frame[1] & 127 : length);
+        await RunAsync((step, frame) => length = step == damagedStep ? frame[1] & 127 : length);
         length.Should().BeInRange(2, 125);
 
         for (int i = 1; i <= length; i++)
         {
             (Task<LinkTerms> connecting, Task<LinkTerms> accepting) =
-                await RunAsync(true, true, (step, frame) => Flip(step, frame, i));
+                await RunAsync((step, frame) => Flip(step, frame, i));
 
             LinkFaultException fault = await Assert.ThrowsAsync<LinkFaultException>(() => connecting);
             fault.Message.Should().Contain("damaged in transit");
@@ -69,14 +73,14 @@ public sealed class HandshakeChecksumTests : IDisposable
     public async Task A_challenge_that_loses_exactly_its_checksum_does_not_downgrade_the_link()
     {
         (Task<LinkTerms> connecting, Task<LinkTerms> accepting) =
-            await RunAsync(true, true, static (step, frame) => frame[1] -= (byte)(step == 2 ? 4 : 0));
+            await RunAsync(static (step, frame) => frame[1] -= (byte)(step == 2 ? 4 : 0));
 
-        connecting.IsFaulted.Should().BeTrue();
-        (await Assert.ThrowsAsync<LinkFaultException>(() => accepting)).Message.Should().Contain("damaged in transit");
+        (await Assert.ThrowsAsync<LinkFaultException>(() => connecting)).Message
+            .Should().StartWith("client 1 is older");
+        accepting.IsFaulted.Should().BeTrue();
     }
 
-    private async Task<(Task<LinkTerms> Connecting, Task<LinkTerms> Accepting)> RunAsync(
-        bool callerSupports, bool calledSupports, Action<int, byte[]> onStep)
+    private async Task<(Task<LinkTerms> Connecting, Task<LinkTerms> Accepting)> RunAsync(Action<int, byte[]> onStep)
     {
         int step = 0;
         using MemoryWire near = new(), far = new();
@@ -84,10 +88,10 @@ public sealed class HandshakeChecksumTests : IDisposable
         using WebSocket caller = near.Open(isServer: false), called = far.Open(isServer: true);
         Task<LinkTerms> accepting = Handshake.AcceptAsync(
             called, Ledger, 1, _called, id => ValueTask.FromResult<PublicKey?>(id == 2 ? _caller.PublicKey : null),
-            LinkBinding.Direct(null) with { SupportsChecksums = calledSupports }, default);
+            LinkBinding.Direct(null), default);
         Task<LinkTerms> connecting = Handshake.ConnectAsync(
             caller, new LinkParties(Ledger, 2, _caller, 1, _called.PublicKey),
-            LinkBinding.Direct(null) with { SupportsChecksums = callerSupports }, default);
+            LinkBinding.Direct(null), default);
         await Record.ExceptionAsync(() => accepting);
         near.End();
         await Record.ExceptionAsync(() => connecting);

@@ -24,29 +24,29 @@ public sealed class HandshakeTests : IDisposable
         await using LinkPair pair = await LinkPair.OpenAsync();
         Task<int> accepting = AcceptAsync(pair);
 
-        await Handshake.ConnectAsync(pair.Caller, Ledger, 2, _two, 1, _one.PublicKey, default);
+        await TestHandshake.ConnectAsync(pair.Caller, Ledger, 2, _two, 1, _one.PublicKey, default);
 
         (await accepting).Should().Be(2);
     }
 
     [Fact]
     public async Task A_caller_with_another_key_is_refused() => await RefusedAsync(
-        pair => Handshake.ConnectAsync(pair.Caller, Ledger, 2, _one, 1, _one.PublicKey, default),
+        pair => TestHandshake.ConnectAsync(pair.Caller, Ledger, 2, _one, 1, _one.PublicKey, default),
         "the other side does not hold the key of 2");
 
     [Fact]
     public async Task A_caller_of_another_ledger_is_refused() => await RefusedAsync(
-        pair => Handshake.ConnectAsync(pair.Caller, Hash.Empty, 2, _two, 1, _one.PublicKey, default),
+        pair => TestHandshake.ConnectAsync(pair.Caller, Hash.Empty, 2, _two, 1, _one.PublicKey, default),
         "the caller is of another ledger: e3b0c442, and this is *");
 
     [Fact]
     public async Task A_caller_that_nobody_knows_is_refused() => await RefusedAsync(
-        pair => Handshake.ConnectAsync(pair.Caller, Ledger, 3, _two, 1, _one.PublicKey, default),
+        pair => TestHandshake.ConnectAsync(pair.Caller, Ledger, 3, _two, 1, _one.PublicKey, default),
         "client 3 is not known here");
 
     [Fact]
     public async Task A_caller_that_wants_somebody_else_is_refused() => await RefusedAsync(
-        pair => Handshake.ConnectAsync(pair.Caller, Ledger, 2, _two, 4, _one.PublicKey, default),
+        pair => TestHandshake.ConnectAsync(pair.Caller, Ledger, 2, _two, 4, _one.PublicKey, default),
         "the caller wants 4; this is 1");
 
     [Fact]
@@ -55,7 +55,7 @@ public sealed class HandshakeTests : IDisposable
         await using LinkPair pair = await LinkPair.OpenAsync();
         Task<int> accepting = AcceptAsync(pair);
 
-        Func<Task> connecting = () => Handshake.ConnectAsync(pair.Caller, Ledger, 2, _two, 1, _two.PublicKey, default);
+        Func<Task> connecting = () => TestHandshake.ConnectAsync(pair.Caller, Ledger, 2, _two, 1, _two.PublicKey, default);
 
         await connecting.Should().ThrowAsync<LinkFaultException>()
             .WithMessage("the other side does not hold the key of 1");
@@ -71,7 +71,7 @@ public sealed class HandshakeTests : IDisposable
         await using (LinkPair between = await LinkPair.OpenAsync())
         {
             Task<int> accepting = AcceptAsync(first);
-            Task connecting = Handshake.ConnectAsync(between.Caller, Ledger, 2, _two, 1, _one.PublicKey, default);
+            Task connecting = TestHandshake.ConnectAsync(between.Caller, Ledger, 2, _two, 1, _one.PublicKey, default);
             recorded.Add(await PassAsync(between.Called, first.Caller));
             await PassAsync(first.Caller, between.Called);
             recorded.Add(await PassAsync(between.Called, first.Caller));
@@ -95,9 +95,9 @@ public sealed class HandshakeTests : IDisposable
     {
         await using LinkPair real = await LinkPair.OpenAsync();
         await using LinkPair between = await LinkPair.OpenAsync();
-        Task<int> accepting = Handshake.AcceptAsync(
+        Task<int> accepting = TestHandshake.AcceptAsync(
             real.Called, Ledger, 1, _one, _ => _two.PublicKey, default, isEncrypted: true);
-        Task connecting = Handshake.ConnectAsync(between.Caller, Ledger, 2, _two, 1, _one.PublicKey, default);
+        Task connecting = TestHandshake.ConnectAsync(between.Caller, Ledger, 2, _two, 1, _one.PublicKey, default);
 
         await PassAsync(between.Called, real.Caller);
         await PassAsync(real.Caller, between.Called);
@@ -147,6 +147,6 @@ public sealed class HandshakeTests : IDisposable
         return message;
     }
 
-    private Task<int> AcceptAsync(LinkPair pair) => Handshake.AcceptAsync(
+    private Task<int> AcceptAsync(LinkPair pair) => TestHandshake.AcceptAsync(
         pair.Called, Ledger, 1, _one, id => id == 2 ? _two.PublicKey : null, default).WaitAsync(LinkPair.Patience);
 }

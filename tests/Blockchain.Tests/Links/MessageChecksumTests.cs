@@ -9,7 +9,6 @@ namespace Blockchain.Tests.Links;
 /// <summary>Damage to any byte on the wire ends the link, and no damaged message is delivered.</summary>
 public sealed class MessageChecksumTests
 {
-    private static readonly LinkTerms Terms = new(1, ProgramVersion.Current);
     private static readonly byte[] Next = MessageCodecTests.Encode("ack", new Random(1));
 
     [Theory]
@@ -67,7 +66,7 @@ public sealed class MessageChecksumTests
         await sender.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, default);
         List<byte[]> received = [];
 
-        await new LinkConnection(receiver, Terms).RunAsync(frame => received.Add(frame.ToArray()), default);
+        await new LinkConnection(receiver, hasChecksums: true).RunAsync(frame => received.Add(frame.ToArray()), default);
 
         received.Select(Convert.ToBase64String).Should().Equal(messages.Select(Convert.ToBase64String));
     }
@@ -89,7 +88,7 @@ public sealed class MessageChecksumTests
         List<byte[]> written = [];
         using MemoryWire wire = new() { OnWrite = written.Add };
         using WebSocket socket = wire.Open(isServer);
-        LinkConnection connection = new(socket, Terms);
+        LinkConnection connection = new(socket, hasChecksums: true);
         Array.ForEach(messages, message => connection.Send(message));
         return [.. written];
     }

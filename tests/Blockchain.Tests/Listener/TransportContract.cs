@@ -52,7 +52,7 @@ public abstract class TransportContract : IAsyncLifetime
 
         using DialedLink link = await Bank.DialAsync();
 
-        link.Version.Should().Be(ProgramVersion.Current);
+        link.Terms.Version.Should().Be(ProgramVersion.Current);
         (await FaultAsync(Bank.Parties with { Keys = other })).IsUnknown.Should().BeTrue();
         (await FaultAsync(Bank.Parties with { Ledger = Hash.Empty })).IsOtherLedger.Should().BeTrue();
         await FaultAsync(Bank.Parties with { PeerKey = other.PublicKey });

@@ -82,28 +82,6 @@ public sealed class SuspensionTests
     }
 
     [Fact]
-    public void An_older_collector_holds_the_collection_back_without_the_lock_until_the_payer_is_resumed()
-    {
-        ProgramVersion older = ProgramVersion.Current with { Protocol = 4 };
-        _network.Feed(2, Collection());
-        Suspend("client-1");
-        _network.Feed(Limits.Bank, new BankInput.Connected(2) { Version = older });
-        _network.RunFor(2_000);
-
-        _network.Feed(2, Transfer(to: 3));
-        _network.Pay(3, 2, "2");
-        _network.RunFor(2_000);
-
-        Balances.Should().Be("10.00 11.00 9.00");
-        _network.BankEvents.OfType<BankEvent.Refused>().Should().ContainSingle();
-        _network.Clients[1].Happened<ClientEvent.Refused>().Should().BeEmpty("it knows no such reason");
-        _network.Bank.FindAwaitedPayer(2)!.Id.Should().Be(1);
-        Suspend();
-        _network.RunFor(2_000);
-        Balances.Should().Be("9.00 12.00 9.00");
-    }
-
-    [Fact]
     public void A_suspended_member_cannot_pay_while_the_view_that_removes_it_waits_for_the_disk()
     {
         _network.HoldBankDisk = true;

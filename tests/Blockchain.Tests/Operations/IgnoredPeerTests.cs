@@ -76,16 +76,6 @@ public sealed class IgnoredPeerTests : IAsyncLifetime
         accounts[1].Should().NotContain("ignored");
     }
 
-    [Fact]
-    public async Task An_older_bank_gets_the_lock_state_that_it_can_read()
-    {
-        await _site.StatusAsync(status => status.Accounts[0].Ignored is not null);
-
-        await PostAsync(new ClientInput.BankConnected { Version = ProgramVersion.Current with { Protocol = 6 } });
-
-        (await _site.StatusAsync()).Accounts[0].Ignored.Should().BeNull();
-    }
-
     private Task PostAsync(ClientInput input) =>
         _alice.Running.Services.GetRequiredService<Inbox>().PostAsync(input, default).AsTask();
 

@@ -93,15 +93,12 @@ public sealed class CrossCheckTests
     }
 
     [Fact]
-    public void A_client_of_0_5_is_sent_no_challenge_and_the_others_take_turns()
+    public void The_other_clients_are_challenged_in_turn()
     {
-        _network.AddClient("old", follows: true);
-        _network.RunFor(1_000);
-        _network.Feed(Limits.Bank, new BankInput.Connected(3) { Version = new ProgramVersion("0.5.0", 4, 1, 4) });
         _network.AddClient("dave", follows: true, witnesses: true);
 
         Record(130_000).Where(envelope => envelope.Message is FromBank.Challenged { From: 1 })
-            .Select(envelope => envelope.To).Distinct().Should().BeEquivalentTo([2, 4]);
+            .Select(envelope => envelope.To).Distinct().Should().BeEquivalentTo([2, 3]);
     }
 
     [Fact]

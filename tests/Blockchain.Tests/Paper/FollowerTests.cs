@@ -168,24 +168,6 @@ public sealed class FollowerTests
     }
 
     [Fact]
-    public void A_bank_without_followers_is_sent_only_messages_that_it_knows()
-    {
-        _network.Pay(3, 1, "1.00");
-        _network.Run();
-        _network.Feed(3, new ClientInput.BankConnected { Version = ProgramVersion.Current with { Protocol = 3 } });
-        List<object> sent = [];
-
-        _network.RunFor(12_000, hold: envelope =>
-        {
-            sent.AddRange(envelope.From == 3 ? [envelope.Message] : []);
-            return false;
-        });
-
-        sent.Should().Contain(new ToBank.Leave()).And.NotContain(message => message is ToBank.Follow);
-        (_network[3].Phase, _network[3].IsIdle).Should().Be((ClientPhase.Following, false));
-    }
-
-    [Fact]
     public void A_restored_copy_gets_its_blocks_from_a_follower_when_the_members_are_gone()
     {
         int backup = _network.BankStored.Count;

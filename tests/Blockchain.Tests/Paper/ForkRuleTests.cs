@@ -84,25 +84,6 @@ public sealed class ForkRuleTests
         Resolve();
     }
 
-    [Theory]
-    [InlineData(false, GateState.Alarm)]
-    [InlineData(true, GateState.Recovering)]
-    public void Blocks_of_an_older_client_that_do_not_fit_are_a_fork_unless_another_has_its_checkpoint(
-        bool isShared, GateState expected)
-    {
-        Present(branch: 1, blocks: 1);
-        Resolve();
-        _bank.Restart();
-        long count = _bank.Process.Ledger.Count;
-        _bank.Step(new BankInput.Connected(2) { Version = new("0.5.0", 4, 1, 4) });
-        _bank.Step(new BankInput.Received(2, new ToBank.Hello(1, "", count + 1, _bank.Checkpoint(count))));
-        _bank.Hello(1, checkpoint: isShared ? _bank.Checkpoint(count) : null);
-
-        _bank.Step(new BankInput.Fetched(count, [_bank.LastView]));
-
-        _bank.Process.Gate.Should().Be(expected);
-    }
-
     private void Resolve()
     {
         _bank.Process.Gate.Should().Be(GateState.Alarm);

@@ -215,26 +215,6 @@ public sealed class RoundTests
     }
 
     [Fact]
-    public void A_follower_of_0_6_0_gets_a_place_although_it_has_stored_no_transfer_yet()
-    {
-        const int Last = Limits.RoundFollowers + 1;
-        _network = Followers(Last);
-        for (int id = 1; id < Last; id++)
-        {
-            _network.Feed(id, new ClientInput.StrictTurns(IsOn: true));
-            _network.Pay(id, Last, "1.00");
-        }
-
-        _network.Run();
-        _network.Feed(Last, new ClientInput.BankConnected { Version = new("0.6.0", 5, 1, 4) });
-        TestClient old = _network.Clients[^1];
-        _network.Feed(Limits.Bank, new BankInput.Join(
-            0, new JoinRequest(old.Name, old.Key, 1, 99, old.Endpoint, null) { Version = new("0.6.0", 5, 1, 4) }));
-
-        _network.Bank.Ledger.Members.Should().HaveCount(Limits.RoundFollowers).And.Contain(Last);
-    }
-
-    [Fact]
     public void A_view_that_removes_a_sleeper_adds_nobody_to_its_unfinished_round()
     {
         _network = Followers(4);

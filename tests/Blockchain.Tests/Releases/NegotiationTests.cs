@@ -16,7 +16,8 @@ public sealed class NegotiationTests
 
     [Fact]
     public void Parameters_of_later_releases_are_ignored() =>
-        VersionText.Read("1.2.0; protocol=7; formats=1-5; more=yes").Should().Be(new ProgramVersion("1.2.0", 7, 1, 5));
+        VersionHeader.Read("1.2.0; protocol=7; formats=1-5; more=yes").Should()
+            .Be(new ProgramVersion("1.2.0", 7, 1, 5));
 
     [Fact]
     public async Task A_restarted_bank_learns_the_version_of_its_members_again()
@@ -33,7 +34,7 @@ public sealed class NegotiationTests
     }
 
     [Fact]
-    public async Task A_client_that_cannot_replay_the_ledger_is_told_which_version_it_needs()
+    public async Task A_client_with_another_protocol_is_told_what_to_upgrade()
     {
         await using SmallNetwork network = new();
         Release.First.Unpack("clean.tar.gz", network.DataDirectory);
@@ -46,8 +47,12 @@ public sealed class NegotiationTests
         ApiException old = await RefusalAsync(body with { Version = null, VersionSignature = null });
 
         (old.Status, old.Type).Should().Be((409, ProblemTypes.Of(JoinRefusal.UpgradeRequired)));
-        old.Detail.Should().Contain(ProgramVersion.Current.Release);
-        (await RefusalAsync(body with { Version = "9; protocol=9; formats=1-9" })).Status.Should().Be(403);
+        old.Detail.Should().StartWith($"version 0.3 is too old for {ProgramVersion.Current.Release}.");
+        (await RefusalAsync(body with { Version = "0.10.0; protocol=6; formats=1-4" })).Detail
+            .Should().Match("version 0.10.0 is too old * reload its page*");
+        (await RefusalAsync(body with { Version = "9; protocol=9; formats=1-9" })).Detail
+            .Should().StartWith($"version {ProgramVersion.Current.Release} is too old for 9.");
+        (await RefusalAsync(body with { Version = "9; protocol=7; formats=1-9" })).Status.Should().Be(403);
         (await RefusalAsync(body with { VersionSignature = null })).Status.Should().Be(403);
         (await RefusalAsync(body with { Version = "new" })).Status.Should().Be(400);
 
@@ -69,7 +74,7 @@ public sealed class NegotiationTests
         bank.Step(new BankInput.Tick(0, 0));
         bank.Step(new BankInput.Connected(1)
         {
-            Version = isCurrent ? ProgramVersion.Current : ProgramVersion.Undeclared,
+            Version = ProgramVersion.Current with { OldestFormat = isCurrent ? 1 : 2 },
         });
         bank.Step(new BankInput.Received(1, new ToBank.Hello(1, "", old.Blocks.Count, null)));
         bank.Step(new BankInput.Tick(FailureDetector.ReconnectMs, 0));

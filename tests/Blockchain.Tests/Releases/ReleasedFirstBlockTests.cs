@@ -14,6 +14,7 @@ public sealed class ReleasedFirstBlockTests
         string line = File.ReadLines(new Release(version).PathOf("export.jsonl"))
             .First(text => text.StartsWith("{\"index\":0,", StringComparison.Ordinal));
         BlockDto first = JsonSerializer.Deserialize<BlockDto>(line, JsonSerializerOptions.Web)!;
+        first = version == Release.First.Version ? first with { Format = 1 } : first;
         Hash.TryParse(first.Hash, out Hash ledger).Should().BeTrue();
 
         BankCalls.Contradicts(first, ledger).Should().BeFalse();

@@ -23,8 +23,7 @@ internal sealed class ChallengeRelay(BankContext context, Roster roster, WriteGa
 
         int[] witnesses =
         [
-            .. roster.Connected
-                .Where(id => id != client && TakesPart(id) && context.Ledger.Find(id) is { IsManaged: false }).Order(),
+            .. roster.Connected.Where(id => id != client && context.Ledger.Find(id) is { IsManaged: false }).Order(),
         ];
         if (witnesses.Length > 0)
         {
@@ -36,11 +35,9 @@ internal sealed class ChallengeRelay(BankContext context, Roster roster, WriteGa
 
     public void OnAttest(int witness, ToBank.Attest attest)
     {
-        if (TakesPart(attest.To))
+        if (roster.HasConnected(attest.To))
         {
             context.Send(attest.To, new FromBank.Attested(witness, attest.Attestation));
         }
     }
-
-    private bool TakesPart(int client) => roster.VersionOf(client)?.Protocol >= Challenge.SinceProtocol;
 }

@@ -120,7 +120,7 @@ internal sealed class CommitLog(BankContext context, Roster roster)
     public void SendBlocks(int client)
     {
         Presence presence = roster[client];
-        if (presence is { Version.HasRounds: true, KnownBlocks: { } from }
+        if (presence is { Version: not null, KnownBlocks: { } from }
             && from < DurableCount && DurableCount - from <= _recent.Count)
         {
             context.Send(client, new FromBank.NewBlocks(from, [.. _recent.TakeLast((int)(DurableCount - from))]));

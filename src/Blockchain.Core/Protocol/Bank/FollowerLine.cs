@@ -107,8 +107,7 @@ internal sealed class FollowerLine(
     /// <returns>False if the client is not such a follower.</returns>
     public bool TryKeepWaiting(int client)
     {
-        if (!IsWaiting(client) || !gate.MayWrite || roster.VersionOf(client) is not { HasRounds: true }
-            || !roster.IsConnected(client))
+        if (!IsWaiting(client) || !gate.MayWrite || !roster.IsConnected(client))
         {
             return false;
         }
@@ -132,12 +131,10 @@ internal sealed class FollowerLine(
         return silent.Length > 0 || ViewAgeMs <= RoundMs ? silent : FindSlow();
     }
 
-    /// <summary>Whether the next round can start. A member before 0.5.0 cannot say that it awaits a turn, so it is
-    /// given the time for one.</summary>
+    /// <summary>Whether the next round can start.</summary>
     /// <param name="leavers">The members that the next view removes anyway.</param>
     public bool IsDue(IReadOnlySet<int> leavers) =>
-        joins.LineLength > 0 && !IsTurnAwaited && Plan(leavers).Entering.Count > 0 && (ViewAgeMs >= RoundMs
-            || !Ledger.Members.Any(member => roster.VersionOf(member)?.Protocol < ToBank.Follow.SinceProtocol));
+        joins.LineLength > 0 && !IsTurnAwaited && Plan(leavers).Entering.Count > 0;
 
     /// <param name="leavers">The members that the next view removes anyway.</param>
     public RoundPlan Plan(IReadOnlySet<int> leavers)
@@ -158,7 +155,7 @@ internal sealed class FollowerLine(
         List<BankInput.Join> entering = [];
         foreach (BankInput.Join join in joins.Line.Where(IsPresent))
         {
-            if (entering.Count >= room && MayWantToPay(join) && lingering.TryDequeue(out int id))
+            if (entering.Count >= room && Of(join.Follower!.Value).AwaitsTurn && lingering.TryDequeue(out int id))
             {
                 leaving.Add(id);
                 room++;
@@ -199,10 +196,6 @@ internal sealed class FollowerLine(
 
     private bool HasHadChance(int member) => Of(member) is { Seat: { } seat } standing
         && (standing.HasUsedSeat || context.NowMs - seat.SinceMs >= IdleSeatMs);
-
-    // Before 0.7.0, a command stores its transfer only once the client is a member.
-    private bool MayWantToPay(BankInput.Join join) =>
-        Of(join.Follower!.Value).AwaitsTurn || !join.Request.Version.HasRounds;
 
     // A follower that has gone to sleep keeps its place, and is passed over until it is heard again.
     private bool IsPresent(BankInput.Join join) =>

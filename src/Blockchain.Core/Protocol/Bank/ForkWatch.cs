@@ -31,7 +31,7 @@ internal sealed class ForkWatch(BankContext context, WriteGate gate, LedgerRecov
     /// <summary>Raises the alarm if a checkpoint contradicts the ledger, unless its fork may be a resolved one.
     /// </summary>
     /// <returns>Whether the checkpoint belongs to another history.</returns>
-    public bool Detect(HeldCheckpoint held, ProgramVersion version)
+    public bool Detect(HeldCheckpoint held)
     {
         if (Ledger.Holds(held.Block))
         {
@@ -48,8 +48,7 @@ internal sealed class ForkWatch(BankContext context, WriteGate gate, LedgerRecov
             return _reported.Contains(held.Block);
         }
 
-        bool awaitsReport = version.Protocol >= BankInput.ForkReported.SinceProtocol
-            && Policy.Abandoned.Any(block => block.Index <= held.Block.Index);
+        bool awaitsReport = Policy.Abandoned.Any(block => block.Index <= held.Block.Index);
         if (!awaitsReport)
         {
             RaiseAlarm(held);
@@ -80,26 +79,10 @@ internal sealed class ForkWatch(BankContext context, WriteGate gate, LedgerRecov
         foreach (HeldCheckpoint held in Policy.Missing.Where(each => each.Block.Index < durableCount))
         {
             SetMissing(Policy.Missing.Except([held]));
-            if (Detect(held, ProgramVersion.Current))
+            if (Detect(held))
             {
                 recovery.Withdraw(held.Block.Equals);
             }
-        }
-    }
-
-    /// <summary>A client's blocks do not lead from the ledger to its checkpoint. The refusal makes it report its fork.
-    /// One that is too old for that would block every restart after a resolved fork, so the operator must decide. Its
-    /// blocks may just be false, so that is only done if nobody else is expected to have any.</summary>
-    public void OnDiverged(PublicKey key, BlockRef checkpoint, ProgramVersion? version)
-    {
-        joins.Refuse(key, JoinRefusal.Forked);
-        if (version?.Protocol < BankInput.ForkReported.SinceProtocol
-            && Policy is { AwaitsAllAccounts: false, Abandoned: not [], Missing: [var held] }
-            && held.Block == checkpoint)
-        {
-            SetMissing([]);
-            recovery.Withdraw(checkpoint.Equals);
-            RaiseAlarm(held);
         }
     }
 

@@ -65,7 +65,7 @@ internal sealed class LedgerRecovery(
 
     /// <summary>Called with the key of a client whose blocks do not lead from the ledger to its own checkpoint.
     /// </summary>
-    public Action<PublicKey, BlockRef> Diverged { get; init; } = static (_, _) => { };
+    public Action<PublicKey> Diverged { get; init; } = static _ => { };
 
     /// <summary>Whether the operator is waiting for a client's blocks, so it is not given up on.</summary>
     public Func<int, bool> InsistsOn { get; init; } = static _ => false;
@@ -229,7 +229,7 @@ internal sealed class LedgerRecovery(
             Report(source, "its chain does not lead from the ledger to the checkpoint");
             if (source.Checkpoint == target)
             {
-                Diverged(source.Key, target);
+                Diverged(source.Key);
             }
 
             return Fail(nowMs);

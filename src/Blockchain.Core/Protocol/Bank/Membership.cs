@@ -134,8 +134,6 @@ internal sealed class Membership(
 
     public void OnCollectionRefused() => WantView("a collection was refused");
 
-    public void OnPayerResumed() => WantView("a payer was resumed");
-
     public void Import(IReadOnlyList<ImportedAccount> accounts)
     {
         Invariant.Holds(gate.MayChangeView, "an import gets its view in the same step");
@@ -222,8 +220,7 @@ internal sealed class Membership(
     private bool HasHadTurn(int member)
     {
         Presence presence = roster[member];
-        bool isInstalling = presence.InstalledEpoch < Ledger.Epoch
-            && presence.Version?.Protocol >= ToBank.Heartbeat.AfterOrdersSinceProtocol;
+        bool isInstalling = presence.InstalledEpoch < Ledger.Epoch && roster.HasConnected(member);
         return !(isInstalling && ViewAgeMs < InstallTimeoutMs)
             && !(presence.Standing.AwaitsTurn && ViewAgeMs < TurnTimeoutMs);
     }

@@ -109,7 +109,9 @@ internal sealed class Reception(
         if (isChanged)
         {
             SendSuspended(roster.Connected);
-            OnSuspensionsChanged();
+
+            // A resumed guardian's approval counts again.
+            membership.OnKeyApproved();
         }
 
         foreach (int client in roster.Connected.Where(client => roster.IsFollowing(client) && !rules.MayFollow(client)))
@@ -290,21 +292,10 @@ internal sealed class Reception(
         return isHeard && reconciliation.DetectFork(join.Request) ? JoinRefusal.Forked : reason;
     }
 
-    // A resumed guardian's approval counts again, and an older client sends held transfers only in a new view.
-    private void OnSuspensionsChanged()
-    {
-        membership.OnKeyApproved();
-        if (roster.Connected.Any(client => suspensions.FindAwaitedPayer(client, roster.VersionOf(client)) is { } payer
-            && !Gate.Policy.IsSuspended(payer)))
-        {
-            membership.OnPayerResumed();
-        }
-    }
-
     private void SendSuspended(IEnumerable<int> clients)
     {
         FromBank.Suspended message = suspensions.Describe();
-        foreach (int client in clients.Where(id => roster.VersionOf(id)?.Protocol >= FromBank.Suspended.SinceProtocol))
+        foreach (int client in clients)
         {
             context.Send(client, message);
         }
@@ -330,9 +321,8 @@ internal sealed class Reception(
         }
 
         // A call that timed out would blame the bank. An answer costs a follower its place in line, so it gets one
-        // only during a download, and only if it can then wait on its link.
-        return join.Link is null && waitedMs >= MaxCallMs
-            && (join.Follower is null || (isFarBehind && join.Request.Version.HasRounds));
+        // only during a download, after which it waits on its link.
+        return join.Link is null && waitedMs >= MaxCallMs && (join.Follower is null || isFarBehind);
     }
 
     private void OnReport(int client, long settled) =>

@@ -29,8 +29,9 @@ internal sealed class Reconciliation
         Recovery = new LedgerRecovery(context.Ledger, groups, context.Emit, OnRecovered)
         {
             Policy = () => Gate!.Policy,
-            Diverged = (key, checkpoint) => Forks!.OnDiverged(
-                key, checkpoint, joins.Find(key)?.Request.Version ?? roster.VersionOf(Ledger.FindOwner(key)?.Id ?? 0)),
+
+            // The refusal makes the client report its fork.
+            Diverged = key => joins.Refuse(key, JoinRefusal.Forked),
             InsistsOn = client => Gate!.InsistsOn(client),
         };
         Gate = new WriteGate(
@@ -65,7 +66,7 @@ internal sealed class Reconciliation
     /// <summary>Whether an authenticated join comes from another history, which may raise the alarm.</summary>
     public bool DetectFork(JoinRequest request)
     {
-        if (HeldBy(request) is not { } held || !Forks.Detect(held, request.Version))
+        if (HeldBy(request) is not { } held || !Forks.Detect(held))
         {
             return false;
         }
@@ -100,7 +101,7 @@ internal sealed class Reconciliation
     {
         Account? account = Ledger.Find(client);
         HeldCheckpoint? held = IsAuthentic(hello.Checkpoint) ? new(account?.Name ?? "", hello.Checkpoint!) : null;
-        if (held is not null && Forks.Detect(held, _roster.VersionOf(client) ?? ProgramVersion.Undeclared))
+        if (held is not null && Forks.Detect(held))
         {
             Recovery.Withdraw(held.Block.Equals);
         }

@@ -24,6 +24,9 @@ internal sealed class Roster(BankContext context)
 
     public ProgramVersion? VersionOf(int client) => _clients.GetValueOrDefault(client)?.Version;
 
+    /// <summary>Whether a client has had a link since the start.</summary>
+    public bool HasConnected(int client) => VersionOf(client) is not null;
+
     /// <summary>Whether a client is connected as a follower outside the view.</summary>
     public bool IsFollowing(int client) =>
         _clients.TryGetValue(client, out Presence? presence) && IsFollowing(client, presence) && IsConnected(client);

@@ -180,18 +180,15 @@ internal sealed class Sequencer(
         if (reason == Refusal.PayerSuspended)
         {
             line.OnRefused(client);
-            suspensions.Answer(token, roster.VersionOf(client)).ForEach(message => context.Send(client, message));
-            if (SuspensionRules.KnowsRefusal(roster.VersionOf(client)))
-            {
-                // The client believes the refusal only when the chain shows that its request is void.
-                membership.OnCollectionRefused();
-            }
-        }
-        else
-        {
-            context.Send(client, new FromBank.Refused(token, reason));
+
+            // The list may have been lost, and the client needs it to tell which transfers are meant.
+            context.Send(client, suspensions.Describe());
+
+            // The client believes the refusal only when the chain shows that its request is void.
+            membership.OnCollectionRefused();
         }
 
+        context.Send(client, new FromBank.Refused(token, reason));
         context.Tell(new BankEvent.Refused(client, token, reason));
     }
 }

@@ -104,7 +104,7 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
             return;
         }
 
-        if (_pipelining.Contains(client) && roster.VersionOf(client) is { HasRounds: true })
+        if (_pipelining.Contains(client) && roster.HasConnected(client))
         {
             context.Send(client, new FromBank.Round(view.Epoch, _pipelining));
         }

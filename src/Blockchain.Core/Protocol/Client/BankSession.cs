@@ -13,13 +13,8 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
 
     public bool IsUp => monitor.IsUp;
 
-    public bool RelaysChallenges => IsUp && context.BankVersion.Protocol >= Challenge.SinceProtocol;
-
-    private bool BankHasFollowers => context.BankVersion.Protocol >= ToBank.Follow.SinceProtocol;
-
-    public void OnConnected(ProgramVersion bank)
+    public void OnConnected()
     {
-        context.BankVersion = bank;
         monitor.Connected();
         replica.OnBankConnected();
         enrollment.OnBankConnected();
@@ -43,7 +38,7 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
     /// <summary>Tells the bank at once when a follower no longer wants the lock.</summary>
     public void TrackRole()
     {
-        monitor.IsRelaxed = enrollment.Phase == ClientPhase.Following && BankHasFollowers;
+        monitor.IsRelaxed = enrollment.Phase == ClientPhase.Following;
         if (IsUp && enrollment.Role != _declared)
         {
             DeclareRole();
@@ -104,14 +99,14 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
         monitor.Sent();
         DeclareRole();
         enrollment.Joins.Repeat();
-        if (context.BankVersion.HasRounds && enrollment.Session is { Own: not null, HasHadTurn: false } session)
+        if (enrollment.Session is { Own: not null, HasHadTurn: false } session)
         {
             context.SendToBank(new ToBank.Blocked(session.Mutex.Blockers));
         }
 
         context.SendToBank(new ToBank.Heartbeat(enrollment.View?.Epoch ?? 0, replica.Chain.SettledCount)
         {
-            AwaitsTurn = BankHasFollowers && enrollment.AwaitsTurn,
+            AwaitsTurn = enrollment.AwaitsTurn,
         });
         if (enrollment.Phase == ClientPhase.Leaving)
         {
@@ -122,9 +117,9 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
     private void DeclareRole()
     {
         _declared = enrollment.Role;
-        if (_declared is { } role && (BankHasFollowers || role.IsTakingPart))
+        if (_declared is { } role)
         {
-            context.SendToBank(BankHasFollowers ? role : new ToBank.Leave());
+            context.SendToBank(role);
         }
     }
 }

@@ -24,9 +24,6 @@ internal sealed class ClientContext(ClientState state, ProtocolRules rules)
     /// <summary>Whether the user has asked the client to stop.</summary>
     public bool IsQuitting { get; set; }
 
-    /// <summary>What the bank declared on the latest link.</summary>
-    public ProgramVersion BankVersion { get; set; } = ProgramVersion.Current;
-
     /// <summary>Whether the host holds the lock on purpose, or shows each step to somebody.</summary>
     public bool TakesStrictTurns { get; set; }
 

@@ -39,7 +39,7 @@ internal sealed class CrossCheck(ClientContext context, Replica replica, BankSes
 
     public void Tick()
     {
-        if (context.State.Witness is not { } keys || !bank.RelaysChallenges)
+        if (context.State.Witness is not { } keys || !bank.IsUp)
         {
             _received.Clear();
             return;

@@ -18,7 +18,7 @@ internal sealed class JoinSender(ClientContext context, Replica replica, BankMon
     {
         ClientState state = context.State;
         bool pipelines = wantsLock && pipelining.IsWanted;
-        if (state.Follows && wantsLock && _accepted is not null && bank.IsUp && context.BankVersion.HasRounds)
+        if (state.Follows && wantsLock && _accepted is not null && bank.IsUp)
         {
             _onLink = new ToBank.Join(state.Incarnation, ++_attempts, replica.Chain.SettledCount, pipelines);
             context.SendToBank(_onLink);

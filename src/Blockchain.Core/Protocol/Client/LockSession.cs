@@ -147,7 +147,7 @@ internal sealed class LockSession(
         {
             Abandon(own);
         }
-        else if (bank.IsUp && replica.IsConfirmedByBank && (!own.IsSentAhead || context.BankVersion.HasRounds))
+        else if (bank.IsUp && replica.IsConfirmedByBank)
         {
             intents.MarkSent(own.Transfers);
             context.SendToBank(new ToBank.Apply(own.Signed()) { Predecessor = own.Predecessor });

@@ -3,6 +3,7 @@ using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
 using Blockchain.Commands;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Files;
@@ -298,6 +299,8 @@ internal sealed class MemberClient(ClientOptions options, IPagePlatform platform
             IntegrityException => "damaged",
             StoreFaultException { IsOtherLedger: true } => "other-ledger",
             CliException { ExitCode: ExitCode.Integrity } => "alarm",
+            CliException { InnerException: ApiException refused }
+                when refused.Type == ProblemTypes.Of(JoinRefusal.UpgradeRequired) => "upgrade-required",
             HttpRequestException and not WrongKeyException => "unreachable",
             _ => "failed",
         };

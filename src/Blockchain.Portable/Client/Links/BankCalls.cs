@@ -169,7 +169,7 @@ internal sealed class BankCalls : IDisposable
             refused.Type == ProblemTypes.Of(JoinRefusal.UpgradeRequired) || refused.Type == WebRoutes.BrowsersOnly)
         {
             // Only the bank knows which version or address is needed, so its message is passed on.
-            throw new CliException(ExitCode.Failed, refused.Message);
+            throw new CliException(ExitCode.Failed, refused.Message, refused);
         }
         catch (ApiException refused) when (ProblemTypes.ToJoinRefusal(refused.Type) is { } reason)
         {
@@ -197,11 +197,9 @@ internal sealed class BankCalls : IDisposable
     /// <summary>Whether a ledger's first block is known not to have the hash that identifies the ledger.</summary>
     internal static bool Contradicts(BlockDto first, Hash ledger)
     {
-        // A 0.1.0 bank sends format 1 without saying so, and later banks leave out format 2.
-        BlockDto[] readings = first.Format is null ? [first, first with { Format = 1 }] : [first];
         try
         {
-            return readings.All(each => Hash.Link(Hash.Empty, BlockJson.ToBlock(each).Canonical.Span) != ledger);
+            return Hash.Link(Hash.Empty, BlockJson.ToBlock(first).Canonical.Span) != ledger;
         }
         catch (FormatFaultException)
         {

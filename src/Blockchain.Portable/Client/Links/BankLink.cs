@@ -115,12 +115,12 @@ internal sealed partial class BankLink(
         try
         {
             using DialedLink link = await DialAsync(string.Empty, cancellationToken).ConfigureAwait(false);
-            LinkConnection connection = new(link.Socket, link.Terms);
+            LinkConnection connection = new(link.Socket, hasChecksums: true);
             _isUp = true;
             (Trouble, _loggedReason) = (null, null);
             backoff.Reset();
             LogUp();
-            ClientInput.BankConnected connected = new() { Version = link.Version };
+            ClientInput.BankConnected connected = new();
             await inbox.PostAsync(_ => Hear(connection, connected), cancellationToken).ConfigureAwait(false);
             await connection.RunAsync(
                 frame => OnFrameAsync(frame, connection, cancellationToken), cancellationToken).ConfigureAwait(false);
@@ -169,7 +169,7 @@ internal sealed partial class BankLink(
         {
             using DialedLink link = await DialAsync($"{BankRoutes.RecoveryKey}={folder.Keys.PublicKey}", idle.Token)
                 .ConfigureAwait(false);
-            LinkConnection connection = new(link.Socket, link.Terms);
+            LinkConnection connection = new(link.Socket, hasChecksums: true);
             Trouble = null;
             idle.CancelAfter(RecoveryIdleTimeout);
             await connection.RunAsync(
@@ -210,7 +210,7 @@ internal sealed partial class BankLink(
     private ClientInput Hear(LinkConnection? connection, ClientInput input)
     {
         _heard = connection;
-        _clock = input is ClientInput.BankConnected up ? new ClockReports(up.Version, time) : null;
+        _clock = input is ClientInput.BankConnected ? new ClockReports(time) : null;
         return input;
     }
 

@@ -31,7 +31,7 @@ internal sealed class BankQueries(ClientFolder folder, Inbox inbox, TimeProvider
         int[] waitingFor = place < 0 || process.InCriticalSection ? [] : [.. queue[..place].Union(process.Unheard)];
         return new ToBank.LockState(id, process.InCriticalSection, process.NextInQueue, waitingFor)
         {
-            Ignored = process.BankVersion.Protocol >= IgnoredPeer.SinceProtocol ? process.Ignored : [],
+            Ignored = process.Ignored,
         };
     }
 

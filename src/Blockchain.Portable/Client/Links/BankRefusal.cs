@@ -1,11 +1,9 @@
-using System.Net;
-using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 
 namespace Blockchain.Client.Links;
 
 /// <summary>Why a bank accepts no transfers.</summary>
-/// <param name="State">One of <see cref="BankStates"/>; null from a bank before 0.4.0.</param>
+/// <param name="State">One of <see cref="BankStates"/>; null if the answer has none.</param>
 /// <param name="Reason">As a clause.</param>
 internal sealed record BankRefusal(string? State, string Reason)
 {
@@ -30,13 +28,6 @@ internal sealed record BankRefusal(string? State, string Reason)
             string state = states.First();
             BankRefusal? refusal = BankStates.Explain(state) is { } reason ? new(state, reason) : null;
             return refusal is { IsRestoring: true } ? refusal with { Reason = Restoring } : refusal;
-        }
-
-        // Banks before 0.4.0 send no code, so their own message is passed on.
-        if (answer.StatusCode == HttpStatusCode.ServiceUnavailable
-            && answer.Content.Headers.ContentType?.MediaType is null or "text/plain")
-        {
-            return new BankRefusal(null, Wording.Plain(await answer.Content.ReadAsStringAsync(cancel)));
         }
 
         return needsYes && !answer.IsSuccessStatusCode

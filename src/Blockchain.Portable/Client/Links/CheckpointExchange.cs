@@ -59,16 +59,9 @@ internal static class CheckpointExchange
         using HttpClient http = new(new DirectHandler(address, keys)) { MaxResponseContentBufferSize = 8 << 10 };
         using ByteArrayContent content = new(frame);
         using HttpResponseMessage response = await http.PostAsync(new Uri(address, ClientRoutes.Head), content, cancel);
-        if (response.StatusCode != System.Net.HttpStatusCode.NotFound)
-        {
-            return response.IsSuccessStatusCode
-                ? Decode(await response.Content.ReadAsByteArrayAsync(cancel)).Checkpoint
-                : null;
-        }
-
-        // A client before 0.5.0 only shows its own.
-        using IClientApi older = Rest.Client(address, keys);
-        return WireConvert.ToCheckpoint(await older.GetCheckpointAsync(cancel)).Checkpoint;
+        return response.IsSuccessStatusCode
+            ? Decode(await response.Content.ReadAsByteArrayAsync(cancel)).Checkpoint
+            : null;
     }
 
     private static byte[] Encode(int from, int to, Checkpoint checkpoint) =>

@@ -1,11 +1,10 @@
-using Blockchain.Core;
 using Blockchain.Core.Messages;
 
 namespace Blockchain.Client.Links;
 
 /// <summary>Decides when to tell the bank this machine's wall clock on one link: ahead of the hello, so that the bank
 /// has it before it writes, and then ahead of a heartbeat every few seconds or after the clock has jumped.</summary>
-internal sealed class ClockReports(ProgramVersion bank, TimeProvider time)
+internal sealed class ClockReports(TimeProvider time)
 {
     private const long PeriodMs = 5_000;
     private long? _lastMs;
@@ -13,7 +12,7 @@ internal sealed class ClockReports(ProgramVersion bank, TimeProvider time)
     /// <summary>The report to send before a message, if one is due.</summary>
     public ToBank.WallClock? Before(ToBank message)
     {
-        if (message is not (ToBank.Hello or ToBank.Heartbeat) || bank.Protocol < ToBank.WallClock.SinceProtocol)
+        if (message is not (ToBank.Hello or ToBank.Heartbeat))
         {
             return null;
         }

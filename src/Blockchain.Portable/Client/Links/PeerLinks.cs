@@ -228,7 +228,7 @@ internal sealed partial class PeerLinks
     private async Task RunAsync(WebSocket socket, LinkTerms terms, CancellationToken cancellationToken)
     {
         int peer = terms.Peer;
-        LinkConnection connection = new(socket, terms, _metrics.Written);
+        LinkConnection connection = new(socket, _metrics.Written, hasChecksums: true);
         await _inbox.PostAsync(_ => Open(peer, connection), cancellationToken).ConfigureAwait(false);
         LogUp(peer);
         string reason = "the peer closed it";

@@ -2,7 +2,7 @@ using Refit;
 
 namespace Blockchain.Host.Http;
 
-/// <summary>The route by which <c>client --web</c> learns the group's name. An older bank answers 404.</summary>
+/// <summary>The route by which <c>client --web</c> learns the group's name.</summary>
 internal interface ITitleApi : IDisposable
 {
     [Get(BankRoutes.Title)]

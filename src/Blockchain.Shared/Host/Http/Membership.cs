@@ -21,27 +21,25 @@ public sealed record JoinBody(
     string Signature,
     CheckpointDto? Checkpoint = null)
 {
-    /// <summary>What the client supports (<see cref="VersionHeader"/>); absent before 0.4.0.</summary>
+    /// <summary>What the client supports (<see cref="VersionHeader"/>).</summary>
     public string? Version { get; init; }
 
-    /// <summary>Signature over <see cref="JoinProof.VersionDigest"/>. It is separate so that a bank that ignores the
-    /// version can still check the join.</summary>
+    /// <summary>Signature over <see cref="JoinProof.VersionDigest"/>.</summary>
     public string? VersionSignature { get; init; }
 
-    /// <summary>The client's wall clock, in milliseconds since 1970; absent before 0.5.0.</summary>
+    /// <summary>The client's wall clock, in milliseconds since 1970.</summary>
     public long? UnixMs { get; init; }
 
-    /// <summary>Whether the client asks only to follow. A bank before 0.5.0 makes it a member instead.</summary>
+    /// <summary>Whether the client asks only to follow.</summary>
     public bool? Follows { get; init; }
 
-    /// <summary>Whether the client is a follower that wants one turn, and pipelines. A bank before 0.7.0 ignores it.
-    /// </summary>
+    /// <summary>Whether the client is a follower that wants one turn, and pipelines.</summary>
     public bool? Pipelines { get; init; }
 
-    /// <summary>The last 16 key changes that led to the key, oldest first. A bank before 0.6.0 ignores them.</summary>
+    /// <summary>The last 16 key changes that led to the key, oldest first.</summary>
     public KeyHandoverDto[]? KeyHandovers { get; init; }
 
-    /// <summary>CRC-32C of the other members, which shows damage in transit. A bank before 0.11.0 ignores it.</summary>
+    /// <summary>CRC-32C of the other members, which shows damage in transit.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Checksum { get; init; }
 

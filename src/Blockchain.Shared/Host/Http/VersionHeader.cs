@@ -1,35 +1,26 @@
 using System.Globalization;
-using System.Net.WebSockets;
 using System.Text.RegularExpressions;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 
 namespace Blockchain.Host.Http;
 
-/// <summary>A <see cref="ProgramVersion"/> on the wire: <c>0.4.0; protocol=3; formats=1-2</c>.</summary>
+/// <summary>A <see cref="ProgramVersion"/> on the wire: <c>0.12.0; protocol=7; formats=1-4</c>.</summary>
 internal static partial class VersionHeader
 {
-    /// <summary>The header that carries it in both directions when a link opens.</summary>
-    public const string Name = "Blockchain-Version";
-
     /// <summary>Formats a version.</summary>
     public static string Format(ProgramVersion version) =>
         $"{version.Release}; protocol={version.Protocol}; formats={version.OldestFormat}-{version.NewestFormat}";
 
-    /// <summary>Parses a version, ignoring parameters that later releases append. Null is undeclared.</summary>
+    /// <summary>Parses a version, ignoring parameters that later releases append.</summary>
+    /// <param name="text">Null for a program that declares none.</param>
     /// <exception cref="FormatFaultException">The text is malformed.</exception>
-    public static ProgramVersion Read(string? text) =>
-        text is null ? ProgramVersion.Undeclared : TryRead(text) ?? throw Parse.Fault("version");
-
-    /// <summary>The version that the server declared when it accepted this connection.</summary>
-    public static ProgramVersion OfServer(WebSocket socket) =>
-        (socket as ClientWebSocket)?.HttpResponseHeaders?.GetValueOrDefault(Name)?.Select(TryRead).FirstOrDefault()
-            ?? ProgramVersion.Undeclared;
-
-    public static ProgramVersion? TryRead(string text)
+    public static ProgramVersion Read(string? text)
     {
-        Match match = Grammar().Match(text);
-        return match.Success ? new ProgramVersion(match.Groups[1].Value, Number(2), Number(3), Number(4)) : null;
+        Match match = Grammar().Match(text ?? "0.3; protocol=2; formats=2-2");
+        return match.Success
+            ? new ProgramVersion(match.Groups[1].Value, Number(2), Number(3), Number(4))
+            : throw Parse.Fault("version");
 
         int Number(int group) => int.Parse(match.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
     }

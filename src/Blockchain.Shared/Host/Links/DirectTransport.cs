@@ -20,7 +20,7 @@ internal sealed class DirectTransport : ITransport
         {
             LinkTerms terms = await Handshake.ConnectAsync(socket, parties, LinkBinding.ForDial(address), cancel)
                 .ConfigureAwait(false);
-            return new DialedLink(socket, terms.Version ?? VersionHeader.OfServer(socket), terms);
+            return new DialedLink(socket, terms);
         }
         catch
         {

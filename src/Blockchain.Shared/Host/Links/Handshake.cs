@@ -27,6 +27,7 @@ public static class Handshake
     private const string OtherLedger = "the caller is of another ledger: ";
     private const string Unknown = " is not known here";
     private const string WrongKey = "the other side does not hold the key of ";
+    private const string TooOld = "is older than 0.11.0. Upgrade it";
     internal static readonly byte[] AcceptDomain = Encoding.ASCII.GetBytes("blockchain/link/accept/2");
     internal static readonly byte[] ConnectDomain = Encoding.ASCII.GetBytes("blockchain/link/connect/2");
 
@@ -34,24 +35,8 @@ public static class Handshake
     /// <param name="ledger">Hash of the ledger's first block.</param>
     /// <param name="self">Own number, 0 for the bank.</param>
     /// <param name="findKey">The key of a caller's number; null for callers that are not known.</param>
-    /// <param name="isEncrypted">Whether the connection has TLS, with the same keys.</param>
     /// <returns>Who is calling.</returns>
     /// <exception cref="LinkFaultException">Says what failed; the caller is told too.</exception>
-    public static async Task<int> AcceptAsync(
-        WebSocket socket,
-        Hash ledger,
-        int self,
-        KeyPair keys,
-        Func<int, ValueTask<PublicKey?>> findKey,
-        CancellationToken cancellationToken,
-        bool isEncrypted = false)
-    {
-        LinkBinding binding = WithoutChecksums(isEncrypted ? Pin.Of(keys.PublicKey) : null);
-        LinkTerms terms =
-            await AcceptAsync(socket, ledger, self, keys, findKey, binding, cancellationToken).ConfigureAwait(false);
-        return terms.Peer;
-    }
-
     internal static Task<LinkTerms> AcceptAsync(
         WebSocket socket,
         Hash ledger,
@@ -62,62 +47,40 @@ public static class Handshake
         CancellationToken cancellationToken) => GuardAsync(socket, cancellationToken, async token =>
         {
             byte[] hello = await ReceiveAsync(socket, token);
-            bool hasChecksums = binding.SupportsChecksums && HandshakeChecksum.ReadOffer(hello);
+            bool hasOffer = HandshakeChecksum.ReadOffer(hello);
             (int peer, Hash theirs) = ReadHello(hello, ledger, self);
+            if (!hasOffer)
+            {
+                throw new LinkFaultException($"the caller {TooOld}, or reload the page");
+            }
+
             PublicKey peerKey = await findKey(peer)
                 ?? throw new LinkFaultException($"client {peer}{Unknown}");
             Exchange exchange = new(ledger, self, peer, theirs, Draw(), binding.ServerPin);
             CanonicalWriter challenge = Start(ChallengeKind);
             challenge.Hash(exchange.AcceptNonce);
             challenge.Signature(keys.Sign(exchange.Digest(binding.AcceptDomain)));
-            await SendAsync(
-                socket, hasChecksums ? HandshakeChecksum.Append(challenge.Written) : challenge.ToArray(), token);
-            (Signature proof, ProgramVersion? version) = ReadProof(await ReceiveAsync(socket, token), hasChecksums);
+            await SendAsync(socket, HandshakeChecksum.Append(challenge.Written), token);
+            (Signature proof, ProgramVersion version) = ReadProof(await ReceiveAsync(socket, token));
             Check(proof, exchange.Digest(binding.ConnectDomain), peerKey, peer);
-            await SendAsync(socket, FinishLast(Start(WelcomeKind), hasChecksums), token);
+            await SendAsync(socket, FinishLast(Start(WelcomeKind)), token);
             return new LinkTerms(peer, version);
         });
 
-    /// <summary>The same where keys are found at once.</summary>
-    public static Task<int> AcceptAsync(
-        WebSocket socket,
-        Hash ledger,
-        int self,
-        KeyPair keys,
-        Func<int, PublicKey?> findKey,
-        CancellationToken cancellationToken,
-        bool isEncrypted = false) => AcceptAsync(
-            socket, ledger, self, keys, peer => ValueTask.FromResult(findKey(peer)), cancellationToken, isEncrypted);
-
     /// <summary>The side that calls.</summary>
-    /// <param name="ledger">Hash of the ledger's first block.</param>
-    /// <param name="tlsKey">The pin of the key that the server has shown; null without TLS.</param>
     /// <exception cref="LinkFaultException">Says what failed; the other side is told too.</exception>
-    public static Task ConnectAsync(
-        WebSocket socket,
-        Hash ledger,
-        int self,
-        KeyPair keys,
-        int peer,
-        PublicKey peerKey,
-        CancellationToken cancellationToken,
-        Hash? tlsKey = null) => ConnectAsync(
-            socket, new LinkParties(ledger, self, keys, peer, peerKey), WithoutChecksums(tlsKey), cancellationToken);
-
     internal static Task<LinkTerms> ConnectAsync(
         WebSocket socket, LinkParties parties, LinkBinding binding, CancellationToken cancellationToken) =>
         GuardAsync(socket, cancellationToken, async token =>
         {
             (Hash ledger, int self, KeyPair keys, int peer, PublicKey peerKey) = parties;
-            byte[] hello = WriteHello(parties, binding.SupportsChecksums);
+            byte[] hello = WriteHello(parties);
             Hash nonce = new(hello.AsSpan(^Hash.Size..));
             await SendAsync(socket, hello, token);
-
-            // If damage makes the challenge look plain, the other side still demands a checksum on the proof.
             byte[] challenge = await ReceiveAsync(socket, token);
-            bool hasChecksums = binding.SupportsChecksums && challenge.Length != PlainChallengeBytes;
-            (Hash theirs, Signature signature) =
-                ReadChallenge(hasChecksums ? HandshakeChecksum.Remove(challenge) : challenge);
+            (Hash theirs, Signature signature) = challenge.Length == PlainChallengeBytes
+                ? throw new LinkFaultException($"{(peer == Limits.Bank ? "the bank" : $"client {peer}")} {TooOld}")
+                : ReadChallenge(HandshakeChecksum.Remove(challenge));
             Exchange exchange = new(ledger, peer, self, nonce, theirs, binding.ServerPin);
             if (binding is { IsPinOptional: true, ServerPin: not null }
                 && !new EcdsaP256().Verify(peerKey, exchange.Digest(binding.AcceptDomain), signature))
@@ -128,21 +91,18 @@ public static class Handshake
             Check(signature, exchange.Digest(binding.AcceptDomain), peerKey, peer);
             CanonicalWriter proof = Start(ProofKind);
             proof.Signature(keys.Sign(exchange.Digest(binding.ConnectDomain)));
-            await SendAsync(socket, FinishLast(proof, hasChecksums), token);
-            return new LinkTerms(peer, ReadWelcome(await ReceiveAsync(socket, token), hasChecksums));
+            await SendAsync(socket, FinishLast(proof), token);
+            return new LinkTerms(peer, ReadWelcome(await ReceiveAsync(socket, token)));
         });
 
-    /// <summary>Precedes the handshake at the web listener, because a browser's WebSocket has no headers.</summary>
-    /// <returns>The other side's version.</returns>
-    internal static Task<ProgramVersion> ExchangeVersionsAsync(WebSocket socket, CancellationToken cancellationToken) =>
+    /// <summary>Precedes the handshake at the web listener. What counts is the version in the handshake, which has a
+    /// checksum.</summary>
+    internal static Task ExchangeVersionsAsync(WebSocket socket, CancellationToken cancellationToken) =>
         GuardAsync(socket, cancellationToken, async token =>
         {
             await SendAsync(socket, Encoding.ASCII.GetBytes(VersionHeader.Format(ProgramVersion.Current)), token);
             return VersionHeader.Read(Encoding.UTF8.GetString(await ReceiveAsync(socket, token)));
         });
-
-    private static LinkBinding WithoutChecksums(Hash? tlsKey) =>
-        LinkBinding.Direct(tlsKey) with { SupportsChecksums = false };
 
     private static async Task<T> GuardAsync<T>(
         WebSocket socket, CancellationToken cancellationToken, Func<CancellationToken, Task<T>> exchange)
@@ -199,7 +159,7 @@ public static class Handshake
         }
     }
 
-    private static byte[] WriteHello(LinkParties parties, bool offersChecksums)
+    private static byte[] WriteHello(LinkParties parties)
     {
         CanonicalWriter writer = Start(HelloKind);
         writer.Hash(parties.Ledger);
@@ -207,11 +167,7 @@ public static class Handshake
         writer.U32(parties.Peer);
         writer.Hash(Draw());
         byte[] hello = writer.ToArray();
-        if (offersChecksums)
-        {
-            HandshakeChecksum.WriteOffer(hello);
-        }
-
+        HandshakeChecksum.WriteOffer(hello);
         return hello;
     }
 
@@ -242,36 +198,33 @@ public static class Handshake
         return (nonce, signature);
     }
 
-    private static (Signature Signature, ProgramVersion? Version) ReadProof(byte[] bytes, bool hasChecksums)
+    private static (Signature Signature, ProgramVersion Version) ReadProof(byte[] bytes)
     {
-        CanonicalReader reader = Open(hasChecksums ? HandshakeChecksum.Remove(bytes) : bytes, ProofKind);
+        CanonicalReader reader = Open(HandshakeChecksum.Remove(bytes), ProofKind);
         Signature signature = reader.Signature();
-        return (signature, ReadLast(ref reader, hasChecksums));
+        return (signature, ReadLast(ref reader));
     }
 
-    private static ProgramVersion? ReadWelcome(byte[] bytes, bool hasChecksums)
+    private static ProgramVersion ReadWelcome(byte[] bytes)
     {
-        CanonicalReader reader = Open(hasChecksums ? HandshakeChecksum.Remove(bytes) : bytes, WelcomeKind);
-        return ReadLast(ref reader, hasChecksums);
+        CanonicalReader reader = Open(HandshakeChecksum.Remove(bytes), WelcomeKind);
+        return ReadLast(ref reader);
     }
 
-    // With checksums, each side's last message ends with its version.
-    private static byte[] FinishLast(CanonicalWriter writer, bool hasChecksums)
+    // Each side's last message ends with its version.
+    private static byte[] FinishLast(CanonicalWriter writer)
     {
-        if (!hasChecksums)
-        {
-            return writer.ToArray();
-        }
-
         writer.Text(VersionHeader.Format(ProgramVersion.Current));
         return HandshakeChecksum.Append(writer.Written);
     }
 
-    private static ProgramVersion? ReadLast(ref CanonicalReader reader, bool hasChecksums)
+    private static ProgramVersion ReadLast(ref CanonicalReader reader)
     {
-        ProgramVersion? version = hasChecksums ? VersionHeader.Read(reader.Text(LinkLimits.HandshakeBytes)) : null;
+        ProgramVersion version = VersionHeader.Read(reader.Text(LinkLimits.HandshakeBytes));
         reader.End();
-        return version;
+        return ProgramVersion.Current.FindMismatch(version) is { } remedy
+            ? throw new LinkFaultException(remedy)
+            : version;
     }
 
     private static void Check(Signature signature, Hash digest, PublicKey key, int peer)

@@ -3,8 +3,8 @@ using Blockchain.Core.Bytes;
 
 namespace Blockchain.Host.Links;
 
-/// <summary>Negotiates checksums, and protects the handshake's own messages (FORMAT.md, "Checksums"). The offer is part
-/// of the caller's nonce, which older releases take for random bytes and which both sides sign.</summary>
+/// <summary>Protects the handshake's own messages (FORMAT.md, "Checksums"). The first one's checksum is part
+/// of the caller's nonce, which both sides sign.</summary>
 internal static class HandshakeChecksum
 {
     private const int Bytes = sizeof(uint);

@@ -1,5 +1,4 @@
 using System.Net.WebSockets;
-using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Host.Keys;
 
@@ -26,8 +25,8 @@ internal interface ITransport
 /// <summary>Who calls whom, by account number and key.</summary>
 internal sealed record LinkParties(Hash Ledger, int Self, KeyPair Keys, int Peer, PublicKey PeerKey);
 
-/// <summary>An authenticated connection, and the version that the other side declared.</summary>
-internal sealed record DialedLink(WebSocket Socket, ProgramVersion Version, LinkTerms Terms) : IDisposable
+/// <summary>An authenticated connection.</summary>
+internal sealed record DialedLink(WebSocket Socket, LinkTerms Terms) : IDisposable
 {
     public void Dispose() => Socket.Dispose();
 }

@@ -9,10 +9,6 @@ internal sealed record LinkBinding(byte[] AcceptDomain, byte[] ConnectDomain, Ha
     /// <summary>Whether the server may also sign without the pin, as it does if it has no TLS.</summary>
     public bool IsPinOptional { get; private init; }
 
-    /// <summary>Whether this side offers and accepts checksums. The public handshake cannot, because its caller goes on
-    /// to a <see cref="LinkConnection"/> without them.</summary>
-    public bool SupportsChecksums { get; init; } = true;
-
     /// <summary>An unencrypted address can have a pin: a wrapper adds TLS, or it comes from a tab's backup.</summary>
     public static LinkBinding ForDial(Uri address) =>
         Direct(Pin.Of(address)) with { IsPinOptional = address.Scheme == Uri.UriSchemeWs };

@@ -11,30 +11,21 @@ namespace Blockchain.Host.Links;
 /// <param name="socket">An open connection whose ends have proven who they are.</param>
 /// <param name="counters">Counts what is written; null for counting this connection alone.</param>
 /// <param name="outboxBytes">Bytes that may wait for the other side to read.</param>
+/// <param name="hasChecksums">True after a <see cref="Handshake"/>. The open network's links have none.</param>
 public sealed class LinkConnection(
-    WebSocket socket, LinkCounters? counters = null, int outboxBytes = LinkLimits.OutboxBytes)
+    WebSocket socket, LinkCounters? counters = null, int outboxBytes = LinkLimits.OutboxBytes,
+    bool hasChecksums = false)
 {
     private readonly LinkCounters _counters = counters ?? new LinkCounters();
-    private readonly Outbox _outbox = new(outboxBytes);
+    private readonly Outbox _outbox = new(outboxBytes, hasChecksums ? new MessageChecksum() : null);
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _written = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _failed = new();
-    private readonly MessageChecksum? _received;
+    private readonly MessageChecksum? _received = hasChecksums ? new MessageChecksum() : null;
     private Goodbye? _goodbye;
     private string? _fault;
     private int _writing;
     private volatile bool _ending;
-
-    /// <summary>A link with checksums, if its handshake has agreed on them.</summary>
-    internal LinkConnection(WebSocket socket, LinkTerms terms, LinkCounters? counters = null)
-        : this(socket, counters)
-    {
-        if (terms.HasChecksums)
-        {
-            _outbox = new Outbox(LinkLimits.OutboxBytes, new MessageChecksum());
-            _received = new MessageChecksum();
-        }
-    }
 
     /// <summary>What was written so far, together with the other connections that share the counters.</summary>
     public LinkCounters Counters => _counters;

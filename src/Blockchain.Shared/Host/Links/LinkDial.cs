@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.WebSockets;
-using Blockchain.Core;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 
@@ -19,7 +18,6 @@ public static class LinkDial
         Uri address, CancellationToken cancellationToken, KeyPair? self = null)
     {
         ClientWebSocket socket = new() { Options = { CollectHttpResponseDetails = true } };
-        socket.Options.SetRequestHeader(VersionHeader.Name, VersionHeader.Format(ProgramVersion.Current));
         try
         {
             using HttpMessageInvoker http = new(new DirectHandler(address, self));

@@ -1,5 +1,4 @@
 using System.Net.WebSockets;
-using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
@@ -32,9 +31,9 @@ internal sealed class WebTransport(Uri listener, Hash bankPin, Func<Task> before
             await _dialer.ConnectAsync(new Uri($"{scheme}://{listener.Authority}{address.PathAndQuery}"), cancel);
         try
         {
-            ProgramVersion version = await Handshake.ExchangeVersionsAsync(socket, cancel);
+            await Handshake.ExchangeVersionsAsync(socket, cancel);
             LinkTerms terms = await Handshake.ConnectAsync(socket, parties, LinkBinding.Web(bankPin), cancel);
-            return new DialedLink(socket, terms.Version ?? version, terms);
+            return new DialedLink(socket, terms);
         }
         catch
         {

@@ -86,8 +86,7 @@ const confirmationDetails = ({ copy, verified }) => copy && [
     hint(copy.confirmed
         ? "You both had the same records."
             + (verified > copy.confirmed.block + 1 ? " Newer ones are not compared yet." : "")
-        : "Your records are compared with another member's when you are both online. You both and the bank need "
-            + "version 0.6.0 or later."),
+        : "Your records are compared with another member's when you are both online."),
     h("p", { class: "soft" }, "Ledger code ", h("code", {}, copy.code),
         ". If another member sees the same number before the colon but another code, tell your treasurer."),
 ];

@@ -15,15 +15,9 @@ internal sealed class RateLimitHandler : DelegatingHandler
         for (int attempt = 0; ; attempt++)
         {
             HttpResponseMessage response = await base.SendAsync(request, cancellationToken);
-            if (response.StatusCode != HttpStatusCode.TooManyRequests || request.Method != HttpMethod.Get)
+            if (response.StatusCode != HttpStatusCode.TooManyRequests || request.Method != HttpMethod.Get
+                || attempt == DelaysMs.Length)
             {
-                return response;
-            }
-
-            if (attempt == DelaysMs.Length)
-            {
-                // Nodes up to 0.9.0 ask for a minute, although they admit another request within milliseconds.
-                response.Headers.RetryAfter = null;
                 return response;
             }
 
