@@ -112,13 +112,6 @@ public static class ClientVerb
             Console.Error.WriteLine($"warning: --delay names {options.Name}, but only incoming messages are delayed.");
         }
 
-        if (GeneratedNames.FindMeant(options) is { } meant)
-        {
-            Console.Error.WriteLine(
-                $"warning: {options.Name} is a new account. If you meant the one that was opened here without a name, "
-                    + $"it is {meant}.");
-        }
-
         return await RunAsync(options with { LetteredName = manner.IsAttended }, manner, context);
     }
 

@@ -193,11 +193,6 @@ public sealed class PromptSession : IDisposable
         foreach (ReadResult read in CommandParser.Parse(line))
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (read.Warning is not null)
-            {
-                _editor.Notice($"  warning: {read.Warning}");
-            }
-
             await _runner.RefreshAsync(read.Command, cancellationToken);
             switch (read.Command)
             {

@@ -128,10 +128,6 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
             {
                 Command? command = read.Command is { } parsed ? parsed with { IsScripted = IsScripted } : null;
                 _unrun.Enqueue(read with { Command = command });
-                if (read.Warning is not null)
-                {
-                    Notice($"warning: {read.Warning}");
-                }
             }
         }
 

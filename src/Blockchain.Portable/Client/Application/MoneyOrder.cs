@@ -8,9 +8,6 @@ namespace Blockchain.Client.Application;
 /// <param name="Terms">Null for a plain transfer.</param>
 internal sealed record MoneyOrder(string Other, string Amount, TransferTerms? Terms = null) : Order
 {
-    /// <inheritdoc cref="TransferOrder.OlderReading"/>
-    public TransferOrder? OlderReading { get; init; }
-
     /// <summary>Whether its key could be that of a failed collection. Only the ledger shows if it is.</summary>
     public bool MayBeRetry => Terms is TransferTerms.Collection && Key is not null;
 
@@ -21,7 +18,7 @@ internal sealed record MoneyOrder(string Other, string Amount, TransferTerms? Te
     public static MoneyOrder Collection(string payer, string amount) =>
         new(payer, amount, new TransferTerms.Collection());
 
-    public TransferOrder Resolve() => ToTransfer(Other, AmountOf(Amount), Terms) with { OlderReading = OlderReading };
+    public TransferOrder Resolve() => ToTransfer(Other, AmountOf(Amount), Terms);
 
     public override Task<Resolution> ResolveAsync(IClientSession session, IdempotencyResolver keys) =>
         Task.FromResult<Resolution>(Resolve());

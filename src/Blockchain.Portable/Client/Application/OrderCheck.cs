@@ -34,15 +34,6 @@ internal sealed record OrderCheck(Transfer Transfer)
         TransferOrder order, ClientProcess process, IdempotencyResolver keys, KeyLookalikes lookalikes)
     {
         OrderCheck check = Check(order, process, keys, lookalikes);
-        if (!check.Key.IsRetry && order.OlderReading is { } older
-            && Check(older, process, keys, lookalikes) is { Key.IsRetry: true } retry)
-        {
-            check = retry with
-            {
-                Warning = $"this repeats the transfer with the key {older.Key}, as version 0.3.1 read the command.",
-            };
-        }
-
         return check with { PayeeWarning = MisleadingName(order, process.Ledger) ?? Suspension(check, process) };
     }
 

@@ -18,10 +18,6 @@ internal sealed record TransferOrder(string To, Money Amount, string Memo, strin
     /// <summary>The account that a guardian's correction debits; otherwise null.</summary>
     public int? Payer { get; init; }
 
-    /// <summary>The keyed order that release 0.3.1 made of the same command, if it differs. It is never paid, and only
-    /// recognizes a retry.</summary>
-    public TransferOrder? OlderReading { get; init; }
-
     /// <inheritdoc cref="Order.IsStrict"/>
     public bool IsStrict { get; init; } = true;
 

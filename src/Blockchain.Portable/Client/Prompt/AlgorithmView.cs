@@ -100,7 +100,6 @@ internal sealed class AlgorithmView
         Print($"> {Wording.Plain(line)}");
         foreach ((int place, ReadResult read) in commands.Index())
         {
-            Print(read.Warning?.Insert(0, "warning: "));
             await _runner.RefreshAsync(read.Command, cancellation);
             KeepOpen();
             Reply? reply = await RunAsync(read.Command!, $"{typed.Key}-{place}", cancellation);

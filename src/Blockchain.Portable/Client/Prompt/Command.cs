@@ -78,9 +78,6 @@ public abstract record Command
 
         /// <inheritdoc cref="WordOrder.OtherPayee"/>
         internal string? OtherPayee { get; init; }
-
-        /// <inheritdoc cref="TransferOrder.OlderReading"/>
-        internal TransferOrder? OlderReading { get; init; }
     }
 
     /// <summary>Pay a list.</summary>

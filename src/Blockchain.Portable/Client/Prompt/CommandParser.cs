@@ -35,7 +35,6 @@ public static class CommandParser
             }
         }
 
-        OlderSyntax.Annotate(line, results);
         return results;
     }
 

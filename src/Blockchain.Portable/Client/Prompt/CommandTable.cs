@@ -46,9 +46,6 @@ public readonly record struct ReadResult(Command? Command, ParseFault? Fault)
     /// <summary>The command as it was written, without its comment.</summary>
     internal string? Source { get; init; }
 
-    /// <summary>What the user must be told about the line before this command runs.</summary>
-    internal string? Warning { get; init; }
-
     /// <summary>Whether it may be the rest of a memo that a semicolon has cut off.</summary>
     internal bool IsStrayText { get; init; }
 

@@ -183,7 +183,6 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, Scri
     {
         Memo = command.Memo,
         Key = command.PaymentKey.Length == 0 ? null : command.PaymentKey,
-        OlderReading = command.OlderReading,
     };
 
     private static Reply Unsettled(

@@ -30,16 +30,7 @@ public static class CommandTokenizer
 
     /// <summary>The same, for a grammar in which some words may start with <c>#</c>.</summary>
     /// <param name="isText">Given the preceding words of the command and such a word, whether it is text.</param>
-    public static IReadOnlyList<CommandWords> Split(string line, Func<IReadOnlyList<string>, string, bool> isText) =>
-        Split(line, isText, quotesInWords: false);
-
-    /// <summary>The commands as release 0.3.1 split them: every quotation mark quotes, and every word that starts with
-    /// <c>#</c> begins a comment.</summary>
-    public static IReadOnlyList<CommandWords> SplitAsOlderRelease(string line) =>
-        Split(line, static (_, _) => false, quotesInWords: true);
-
-    private static List<CommandWords> Split(
-        string line, Func<IReadOnlyList<string>, string, bool> isText, bool quotesInWords)
+    public static IReadOnlyList<CommandWords> Split(string line, Func<IReadOnlyList<string>, string, bool> isText)
     {
         List<CommandWords> commands = [];
         List<string> words = [];
@@ -57,7 +48,7 @@ public static class CommandTokenizer
             {
                 at++;
             }
-            else if (TryReadWord(line, quotesInWords, ref at, out string word))
+            else if (TryReadWord(line, ref at, out string word))
             {
                 words.Add(word);
                 raw.Add(line[start..at]);
@@ -120,7 +111,7 @@ public static class CommandTokenizer
         };
     }
 
-    private static bool TryReadWord(string line, bool quotesInWords, ref int at, out string word)
+    private static bool TryReadWord(string line, ref int at, out string word)
     {
         StringBuilder text = new();
         char quote = '\0';
@@ -132,7 +123,7 @@ public static class CommandTokenizer
                 break;
             }
 
-            if (quotesInWords ? c is '"' or '\'' && (quote == '\0' || quote == c) : IsQuote(line, at, quote))
+            if (IsQuote(line, at, quote))
             {
                 quote = quote == '\0' ? c : '\0';
             }
