@@ -17,7 +17,7 @@ internal sealed record AdminReply(object Json, params string[] Lines)
 }
 
 /// <summary>An admin command whose arguments have been parsed.</summary>
-internal delegate Task<AdminReply> AdminAction(IBankCommands bank, CancellationToken cancel);
+internal delegate Task<AdminReply> AdminAction(IBankAdmin bank, CancellationToken cancel);
 
 /// <summary>How the outcome of an admin command is found.</summary>
 internal enum AdminEffect

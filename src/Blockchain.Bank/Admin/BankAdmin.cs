@@ -14,7 +14,7 @@ namespace Blockchain.Bank.Admin;
 /// <param name="losses">Null unless the ledger is in PostgreSQL.</param>
 internal sealed class BankAdmin(
     BankService service, Importer? importer = null, Revoker? revoker = null, ForkResolver? forks = null,
-    LossMonitor? losses = null, BackupMonitor? backups = null) : IBankCommands
+    LossMonitor? losses = null, BackupMonitor? backups = null) : IBankAdmin
 {
     private static readonly StringComparer Names = StringComparer.OrdinalIgnoreCase;
 

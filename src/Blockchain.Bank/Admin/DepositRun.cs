@@ -6,7 +6,7 @@ namespace Blockchain.Bank.Admin;
 
 /// <summary>Books a list for <c>admin deposit</c>, and checks it again whenever someone else deposits meanwhile.
 /// </summary>
-internal sealed class DepositRun(IBankControl bank, WriteAttempt attempt, bool isConfirmed)
+internal sealed class DepositRun(IBankAdmin bank, WriteAttempt attempt, bool isConfirmed)
 {
     private const int MaxFutileChecks = 20;
 

@@ -5,7 +5,7 @@ using Blockchain.Host.Http;
 namespace Blockchain.Bank.Admin;
 
 /// <summary>Sends the rows of a checked deposit list to the bank, in order.</summary>
-internal sealed class DepositSender(IBankControl bank, WriteAttempt attempt, bool isConfirmed)
+internal sealed class DepositSender(IBankAdmin bank, WriteAttempt attempt, bool isConfirmed)
 {
     /// <summary>The type of the refusal of a batch whose list was checked before another deposit.</summary>
     public const string Overtaken = "deposited-meanwhile";

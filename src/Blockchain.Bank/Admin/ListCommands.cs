@@ -123,7 +123,7 @@ internal static class ListCommands
     }
 
     private static async Task<ImportDto> ImportAsync(
-        IBankControl bank, ImportBody body, WriteAttempt attempt, CancellationToken cancel)
+        IBankAdmin bank, ImportBody body, WriteAttempt attempt, CancellationToken cancel)
     {
         try
         {

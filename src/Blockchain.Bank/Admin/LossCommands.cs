@@ -49,7 +49,7 @@ internal static class LossCommands
         }
     }
 
-    private static async Task<AdminReply> ClearAsync(IBankCommands bank, AdminConsole console, CancellationToken cancel)
+    private static async Task<AdminReply> ClearAsync(IBankAdmin bank, AdminConsole console, CancellationToken cancel)
     {
         ClearedLossesDto result = await console.Attempt.SendAsync(() => bank.ClearLossesAsync(cancel));
         return result.Cleared is []

@@ -12,7 +12,7 @@ internal static class RunningBank
     /// <param name="remedy">What to do if the bank is not running.</param>
     /// <exception cref="CliException">It is not running.</exception>
     public static async Task<T> CallAsync<T>(
-        LedgerFolder folder, Func<IBankCommands, Uri, Task<T>> call, string remedy, TimeSpan? timeout = null)
+        LedgerFolder folder, Func<IBankAdmin, Uri, Task<T>> call, string remedy, TimeSpan? timeout = null)
     {
         string message = $"no bank of version 0.4.0 or later is active in {folder.Path}. {remedy}";
         Uri address = AdminCredential.Find(folder) ?? throw new CliException(ExitCode.Unreachable, message);
@@ -20,7 +20,7 @@ internal static class RunningBank
         http.Timeout = timeout ?? http.Timeout;
         try
         {
-            return await call(Rest.Over<IBankCommands>(http, AdminJson.Default), address);
+            return await call(Rest.Over<IBankAdmin>(http, AdminJson.Default), address);
         }
         catch (Exception fault) when (fault is WrongKeyException or ApiException { Status: 403 }
             or HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError })

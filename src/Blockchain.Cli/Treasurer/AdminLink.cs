@@ -12,7 +12,7 @@ namespace Blockchain.Cli.Treasurer;
 /// <param name="Address">With the admin token.</param>
 /// <param name="Attempt">Tracks the requests of a list.</param>
 internal sealed record BankCall(
-    IBankCommands Admin, ITreasurerApi Page, CancellationToken Stopping, Uri Address, WriteAttempt Attempt);
+    IBankAdmin Admin, ITreasurerApi Page, CancellationToken Stopping, Uri Address, WriteAttempt Attempt);
 
 /// <summary>Calls the bank for the treasurer's page, with the credential that it has now, and puts its errors into
 /// words that need no terminal.</summary>

@@ -48,7 +48,7 @@ internal sealed class EarlierPayments(IClientSession session)
         HeldTransfer[] held =
             Array.FindAll(await _queries.HeldAsync(), each => each.IsHeld && TryTell(each.Transfer.Id));
         List<Transfer> copied =
-            [.. session.Unfinished.Where(each => session.Internals.IsCopied(each.Id) && TryTell(each.Id))];
+            [.. session.Unfinished.Where(each => session.IsCopied(each.Id) && TryTell(each.Id))];
         copied.ForEach(each => session.Told(each.Id));
         return
         [

@@ -7,7 +7,7 @@ namespace Blockchain.Client.Prompt;
 
 /// <summary>Says to who leaves what came of payments that nobody has told of yet, and what becomes of those that are
 /// still under way.</summary>
-public sealed class Farewell(IClientSession session, TimeProvider time, Action<string> tell)
+internal sealed class Farewell(IClientSession session, TimeProvider time, Action<string> tell)
 {
     private const int MostLines = 5;
 
@@ -49,7 +49,7 @@ public sealed class Farewell(IClientSession session, TimeProvider time, Action<s
         untold =
         [
             .. untold.Except(foreign.Select(each => each.Transfer))
-                .Where(each => !session.Internals.IsCopied(each.Id)),
+                .Where(each => !session.IsCopied(each.Id)),
         ];
         Wording wording = await session.NamesAsync();
         Dictionary<TransferId, long> settled = await _queries.BlocksOfAsync(untold);

@@ -34,7 +34,7 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
             int exit = await script.RunAsync(this, cancellation);
             if (exit == ExitCode.Done)
             {
-                _printedEarlier.ForEach(block => session.Internals.Payments?.Shown(block));
+                _printedEarlier.ForEach(block => session.Payments?.Shown(block));
             }
 
             return exit;
@@ -140,7 +140,7 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
 
         foreach (var (block, index, hash) in await _earlier.TakeAsync())
         {
-            session.Internals.Payments?.Keep(block.Transfer.Id);
+            session.Payments?.Keep(block.Transfer.Id);
             await script.PrintAsync(Replies.Earlier(block, index, hash, await session.NamesAsync()));
             session.Told(block.Transfer.Id);
             _printedEarlier.Add(block);

@@ -12,7 +12,7 @@ namespace Blockchain.Client.Prompt;
 /// The client's prompt at a terminal: a transfer returns at once, and what becomes of it appears above the line that is
 /// being typed.
 /// </summary>
-public sealed class PromptSession : IDisposable
+internal sealed class PromptSession : IDisposable
 {
     /// <summary>Not a code to end with: Ctrl-Z was pressed, and the client shall leave until it is continued.</summary>
     public const int Suspended = -1;

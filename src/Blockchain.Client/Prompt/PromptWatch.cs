@@ -58,7 +58,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
 
     private Wording Wording => new(id => _names.GetValueOrDefault(id));
 
-    private bool IsTraced => session.Internals.Trace is { IsOn: true };
+    private bool IsTraced => session.Trace is { IsOn: true };
 
     /// <summary>Polls and prints the trace, from <see cref="RunAsync"/> on until it is told to stop.</summary>
     public Task Looking { get; private set; } = Task.CompletedTask;
@@ -70,7 +70,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     /// and where it is; not for a bank that is not there.</summary>
     public async Task<string> BannerAsync(CancellationToken cancellationToken)
     {
-        session.Internals.Trace?.Interleave();
+        session.Trace?.Interleave();
         long since = time.GetTimestamp();
         while (time.GetElapsedTime(since) < Patience && session.BankTrouble is null && !await IsSettledInAsync())
         {
@@ -91,7 +91,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         ClientStatus status = await _queries.StatusAsync();
         (_shownEpoch, _seenBlocks) = (status.Epoch, status.Settled);
         _bankWasReachable = session.BankReachable;
-        (_shownBalance, _shownDelays) = (Notices.Balance(session, status), session.Internals.Delays?.Delays);
+        (_shownBalance, _shownDelays) = (Notices.Balance(session, status), session.Delays?.Delays);
         return await Notices.GreetingAsync(session, status, Wording, _shownBalance);
     }
 
@@ -102,12 +102,12 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         {
             Looking = Task.WhenAll(
                 LookNowAndThenAsync(cancellationToken),
-                session.Internals.Trace?.PrintAsync(editor.Notice, cancellationToken) ?? Task.CompletedTask);
+                session.Trace?.PrintAsync(editor.Notice, cancellationToken) ?? Task.CompletedTask);
             await foreach (ClientEvent happened in _events.Reader.ReadAllAsync(cancellationToken))
             {
-                session.Internals.Trace?.Flush(editor.Notice);
+                session.Trace?.Flush(editor.Notice);
                 await TellAsync(happened);
-                session.Internals.Trace?.Flush(editor.Notice, happened);
+                session.Trace?.Flush(editor.Notice, happened);
                 if (happened is ClientEvent.JoinRefused { Reason: JoinRefusal.NameTaken })
                 {
                     // There is nothing that its user could do under this name.
@@ -180,7 +180,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
             case ClientEvent.Requested requested:
                 return Wording.Of(happened) + DescribeAgain(requested)
                     + (IsTraced ? string.Empty : $"   {Notices.Place(requested.Predecessor, session.Name)}");
-            case ClientEvent.Entered when session.Internals.Hold is { Ticks: > 0 } hold:
+            case ClientEvent.Entered when session.Hold is { Ticks: > 0 } hold:
                 return $"{session.Name} enters the critical section, and waits {hold.TotalSeconds:0.###}s (--hold)";
             case ClientEvent.Entered when !IsTraced:
                 return $"{session.Name} enters the critical section";
@@ -215,7 +215,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 return Notices.Resorted(late, Wording);
             case ClientEvent.Rejected { Reason: SubmitFault.DuplicateId, Id: var id } when _accepted.Remove(id):
                 return Wording.Of(happened);
-            case ClientEvent.Rejected { Id: var id } when session.Internals.Rechecks?.Find(id) is var (retry, cause):
+            case ClientEvent.Rejected { Id: var id } when session.Rechecks?.Find(id) is var (retry, cause):
                 _tokens.Remove(id);
                 _accepted.Remove(id);
                 return $"{Wording.Of(retry)}: withdrawn, because {cause}";
@@ -298,7 +298,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     // On a busy ledger a client is often a few blocks behind, which is no news.
     private void TellProgress(string text)
     {
-        if (!IsCommandWaiting && session.Internals is { UnfinishedDownload: not null } or { PageReached: > 0 })
+        if (!IsCommandWaiting && session is { UnfinishedDownload: not null } or { PageReached: > 0 })
         {
             Notice(text);
         }
@@ -348,7 +348,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
 
     private void LookAtWitnesses()
     {
-        Witnessed? dispute = session.Internals.Witnesses?.Disputed;
+        Witnessed? dispute = session.Witnesses?.Disputed;
         if (dispute is not null && dispute.By != _disputedBy)
         {
             Notice(CopyText.Disputed(dispute));
@@ -366,10 +366,10 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
             (_standsAt, _standsSince, _stall) = (standsAt, time.GetTimestamp(), null);
         }
         else if (standsAt is not null && _stall is null && session.BankReachable && !IsCommandWaiting
-            && time.GetElapsedTime(_standsSince) >= BankWait.StallAfter + session.Internals.Hold)
+            && time.GetElapsedTime(_standsSince) >= BankWait.StallAfter + session.Hold)
         {
             _stall = await _queries.ExplainWaitAsync(cancellationToken);
-            PeerDelays? delays = session.Internals.Delays?.Delays;
+            PeerDelays? delays = session.Delays?.Delays;
             _stall += delays == _shownDelays ? string.Empty : await Notices.DelaysAsync(session);
 
             // Asking the bank takes time, in which the transfer may have settled.

@@ -47,9 +47,60 @@ public interface IBankAdmin
     /// <summary>Where a backup taken now ends.</summary>
     [Get(AdminRoutes.Snapshot)]
     Task<SnapshotDto> GetSnapshotAsync(CancellationToken cancellationToken);
+
+    /// <summary>Stops waiting for one account after a restore.</summary>
+    [Post(AdminRoutes.ReleaseAccount)]
+    Task<ReleaseDto> ReleaseAccountAsync(string account, CancellationToken cancellationToken);
+
+    /// <summary>Records the bank's time, so that statements up to a past day, month or year are final.</summary>
+    /// <param name="tz">The time zone of the date; null for UTC.</param>
+    [Post(AdminRoutes.Finalize)]
+    Task<FinalizedDto> FinalizeAsync(string date, string? tz, CancellationToken cancellationToken);
+
+    /// <summary>Moves the ledger to format 3 or 4.</summary>
+    /// <param name="confirm">Whether to go ahead even if that locks out older clients.</param>
+    [Post(AdminRoutes.Upgrade)]
+    Task<UpgradeDto> UpgradeToAsync(int format, bool confirm, CancellationToken cancellationToken);
+
+    /// <summary>Opens the accounts in a list of members, all or none, and writes their invitations.</summary>
+    [Post(AdminRoutes.Import)]
+    Task<ImportDto> ImportAsync([Body] ImportBody import, CancellationToken cancellationToken);
+
+    /// <summary>Checks a list of deposits, and books nothing.</summary>
+    [Post(AdminRoutes.CheckDeposits)]
+    Task<DepositListDto> CheckDepositsAsync([Body] DepositListBody list, CancellationToken cancellationToken);
+
+    /// <summary>Confirms the bank's clock, provided that it shows this day.</summary>
+    /// <param name="tz">The time zone of the date; null for any.</param>
+    [Post(AdminRoutes.ConfirmDate)]
+    Task<ConfirmedTimeDto> ConfirmDateAsync(string date, string? tz, CancellationToken cancellationToken);
+
+    /// <summary>Ends a closed account's access, and replaces the general invitation, which its client stores.</summary>
+    [Post(AdminRoutes.Revoke)]
+    Task<RevocationDto> RevokeAsync(string account, CancellationToken cancellationToken);
+
+    /// <summary>Books the first deposits of a batch in one view change. A refusal concerns the very first.</summary>
+    [Post(AdminRoutes.Deposits)]
+    Task<DepositBatchDto> DepositBatchAsync([Body] DepositBatchBody batch, CancellationToken cancellationToken);
+
+    /// <summary>Voids the personal invitation of an unclaimed account, and writes a new one.</summary>
+    [Post(AdminRoutes.Reinvite)]
+    Task<ReinvitationDto> ReinviteAsync(string account, CancellationToken cancellationToken);
+
+    /// <summary>The fork that has stopped the bank, with what each side has.</summary>
+    [Get(AdminRoutes.Fork)]
+    Task<ForkDto> GetForkAsync(CancellationToken cancellationToken);
+
+    /// <summary>Keeps the bank's history. Fails with 409 unless the fork with this id is stopping the bank.</summary>
+    [Post(AdminRoutes.Resolve)]
+    Task<ForkDto> ResolveForkAsync(string fork, CancellationToken cancellationToken);
+
+    /// <summary>Clears the reports of entries that a failover has lost.</summary>
+    [Post(AdminRoutes.ClearLosses)]
+    Task<ClearedLossesDto> ClearLossesAsync(CancellationToken cancellationToken);
 }
 
-/// <summary>The routes of <see cref="IBankOperator"/>.</summary>
+/// <summary>The routes of <see cref="IBankAdmin"/>.</summary>
 public static class AdminRoutes
 {
     /// <summary>GET.</summary>
@@ -73,8 +124,7 @@ public static class AdminRoutes
     /// <summary>POST.</summary>
     public const string Release = "/admin/release";
 
-    /// <summary>POST, with <c>?account=</c>. An older bank would ignore a parameter of <see cref="Release"/>, and
-    /// release every account.</summary>
+    /// <summary>POST, with <c>?account=</c>.</summary>
     public const string ReleaseAccount = "/admin/release-account";
 
     /// <summary>GET.</summary>
@@ -84,7 +134,7 @@ public static class AdminRoutes
     public const string Resolve = "/admin/resolve";
 
     /// <summary>POST.</summary>
-    internal const string ClearLosses = "/admin/clear-losses";
+    public const string ClearLosses = "/admin/clear-losses";
 
     /// <summary>POST, with a <see cref="DepositBody"/>.</summary>
     public const string Deposit = "/admin/deposit";
@@ -128,16 +178,16 @@ public sealed record BankStatusDto(
     /// <summary>Why the bank accepts no transfers; null if it does.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>What is wrong with the clocks of the bank and its clients; null from a bank before 0.5.0.</summary>
+    /// <summary>What is wrong with the clocks of the bank and its clients.</summary>
     public string[]? ClockWarnings { get; init; }
 
-    /// <summary>Clients that have proven that the ledger lacks blocks; null from a bank before 0.6.0.</summary>
+    /// <summary>Clients that have proven that the ledger lacks blocks.</summary>
     public string[]? MissingFrom { get; init; }
 
-    /// <summary>Suspended names that no account has; null from a bank before 0.6.0.</summary>
+    /// <summary>Suspended names that no account has.</summary>
     public string[]? SuspendedUnknown { get; init; }
 
-    /// <summary>Confirmed entries that a failover has lost; null from a bank before 0.9.0.</summary>
+    /// <summary>Confirmed entries that a failover has lost.</summary>
     public LostEntryDto[]? Lost { get; init; }
 
     /// <summary>When the bank took its newest backup, in UTC; null if it has taken none since its start.</summary>
@@ -179,7 +229,7 @@ public sealed record AccountStatusDto(
     /// a bank before 0.6.0.</summary>
     public string[]? RecoverableBy { get; init; }
 
-    /// <summary>The members that its client says it ignores; omitted for none, and by releases before 0.11.0.</summary>
+    /// <summary>The members that its client says it ignores; omitted for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IgnoredPeerDto[]? Ignored { get; init; }
 }
@@ -213,7 +263,7 @@ public sealed record ConfirmedTimeDto(string Time);
 /// <summary>The end of the durable ledger, with the stored policy at that moment.</summary>
 public sealed record SnapshotDto(CheckpointDto Checkpoint, string Policy);
 
-/// <summary>The JSON types of <see cref="IBankOperator"/>.</summary>
+/// <summary>The JSON types of <see cref="IBankAdmin"/>.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     RespectNullableAnnotations = true,
@@ -241,3 +291,21 @@ public sealed record SnapshotDto(CheckpointDto Checkpoint, string Policy);
 [JsonSerializable(typeof(ConfirmedTimeDto))]
 [JsonSerializable(typeof(SnapshotDto))]
 public sealed partial class AdminJson : JsonSerializerContext;
+
+/// <summary>The result of a reinvitation.</summary>
+/// <param name="Block">The block that replaces the temporary key.</param>
+/// <param name="Invitation">The file that holds the new invitation, on the bank's machine.</param>
+/// <param name="Warnings">What the operator should check.</param>
+public sealed record ReinvitationDto(int Id, string Name, long Block, string Invitation, string[] Warnings)
+{
+    /// <summary>The file that holds it as a link for a browser; null without a web listener.</summary>
+    public string? Link { get; init; }
+}
+
+/// <summary>A block or an operator's setting that a bank confirmed, and that a failover has lost.</summary>
+/// <param name="Block">Its index in the lost history; null for a setting.</param>
+/// <param name="Repeated">Whether the ledger has the same transfer or deposit again, in another block.</param>
+public sealed record LostEntryDto(long? Block, string Text, bool Repeated);
+
+/// <summary>The reports that the operator has cleared.</summary>
+public sealed record ClearedLossesDto(LostEntryDto[] Cleared);

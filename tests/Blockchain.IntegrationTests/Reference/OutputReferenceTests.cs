@@ -79,11 +79,8 @@ public sealed class OutputReferenceTests
             .Where(type => type.Namespace == typeof(WireJson).Namespace && type.GetProperty("Command") is not null)];
         Type[] operations =
         [
-            .. typeof(IBankAdmin).GetMethods().Concat(typeof(IBankOperator).GetMethods())
-                .Concat(typeof(IBankControl).GetMethods())
-                .Select(method => method.ReturnType.GenericTypeArguments[0])
+            .. typeof(IBankAdmin).GetMethods().Select(method => method.ReturnType.GenericTypeArguments[0])
                 .Except([typeof(SnapshotDto), typeof(DepositBatchDto)]),
-            typeof(ClearedLossesDto),
             .. typeof(CommandLine).Assembly.GetTypes().Concat(typeof(Command).Assembly.GetTypes())
                 .Concat(typeof(Report).Assembly.GetTypes())
                 .Where(type => type.Name is "BackupResult" or "LedgerDifference" or "Reconciliation"),

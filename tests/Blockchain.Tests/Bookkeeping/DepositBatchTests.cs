@@ -74,7 +74,7 @@ public sealed class DepositBatchTests
         await site.AdminAsync("deposit", "ann", "1", "--key", "row1");
         await site.AdminAsync("close", "gone");
         using HttpClient http = Connect(site);
-        DepositRun run = new(Rest.Over<IBankControl>(http, AdminJson.Default), new(), isConfirmed: false);
+        DepositRun run = new(Rest.Over<IBankAdmin>(http, AdminJson.Default), new(), isConfirmed: false);
 
         (await run.BookAsync(new([]), plan with { Rows = plan.Rows[..3] }, default)).Rows.Select(row => row.Status)
             .Should().Equal("SUCCESS", "DEPOSITED_BEFORE", "SUCCESS");
@@ -91,7 +91,7 @@ public sealed class DepositBatchTests
         await using Site site = await Site.StartAsync();
         await site.ImportAsync("name\nann\n");
         using HttpClient http = Connect(site);
-        IBankControl bank = Rest.Over<IBankControl>(http, AdminJson.Default);
+        IBankAdmin bank = Rest.Over<IBankAdmin>(http, AdminJson.Default);
         DepositBody plain = new("ann", "1"), similar = plain with { Key = "K" };
 
         (await SendAsync(plain with { Key = "k" }, similar)).Results.Should().ContainSingle();

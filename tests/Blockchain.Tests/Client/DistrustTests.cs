@@ -203,7 +203,7 @@ public sealed class DistrustTests
         (await CopyStatus.ReadAsync(bob.Session)).Code.Should().Be(copy.Code);
         await bob.DisposeAsync();
         await alice.DisposeAsync();
-        (await network.ClientAsync(options)).Session.Internals.Witnesses!.Confirmed.Should().Be(copy.Confirmed);
+        (await network.ClientAsync(options)).Session.Witnesses!.Confirmed.Should().Be(copy.Confirmed);
     }
 
     // A dishonest bank leaves out the checksum, which would make its lie look like damage.

@@ -155,7 +155,7 @@ public sealed class OutageRetryTests : IAsyncLifetime
     {
         using StringReader input = new(commands);
         using StringWriter output = new();
-        TimeProvider time = _alice.Session.Internals.IsKnownMember ? TimeProvider.System : new FastClock();
+        TimeProvider time = _alice.Session.IsKnownMember ? TimeProvider.System : new FastClock();
         int exit = await new ScriptSession(_alice.Session, input, output, output, new(json, false), time)
             .RunAsync(default).WaitAsync(SmallNetwork.Patience);
         return $"{exit} {output}";

@@ -27,7 +27,7 @@ public sealed class SubmissionTests
         alice.Service.IsKnownMember.Should().BeFalse();
 
         Task<SubmitResult?> SubmitAsync(Func<ClientProcess, PaymentOrder?> decide) =>
-            alice.Session.Internals.TrySubmitAsync(decide).WaitAsync(SmallNetwork.Patience);
+            alice.Session.TrySubmitAsync(decide).WaitAsync(SmallNetwork.Patience);
     }
 
     [Theory]

@@ -13,7 +13,7 @@ namespace Blockchain.Tests.Copies;
 
 /// <summary>Takes the place of the event loop and its sockets, for one client of a <see cref="TestNetwork"/>. Its tasks
 /// complete on the thread that advances the time, so a seed always gives the same run.</summary>
-internal sealed class NetworkSession : IClientSession, IClientInternals, ISyncTarget
+internal sealed class NetworkSession : IPartialSession, ISyncTarget
 {
     private readonly TestNetwork _network;
     private readonly int _id;

@@ -172,7 +172,7 @@ public sealed class WriteOutcomeTests
         using TcpListener server = new(IPAddress.Loopback, 0);
         server.Start();
         Uri address = new($"http://{server.LocalEndpoint}");
-        Task sending = Rest.Connect<IBankCommands>(address, AdminJson.Default).ReinviteAsync("ann", default);
+        Task sending = Rest.Connect<IBankAdmin>(address, AdminJson.Default).ReinviteAsync("ann", default);
         using (Socket connection = await server.AcceptSocketAsync())
         {
             await connection.ReceiveAsync(new byte[4_096]);
@@ -188,8 +188,8 @@ public sealed class WriteOutcomeTests
     public async Task A_dropped_write_is_unknown_even_if_the_port_also_speaks_TLS()
     {
         await using Site site = await Site.StartAsync();
-        IBankCommands bank =
-            Rest.Connect<IBankCommands>(new($"http://{site.Invitation!.Authority}"), AdminJson.Default);
+        IBankAdmin bank =
+            Rest.Connect<IBankAdmin>(new($"http://{site.Invitation!.Authority}"), AdminJson.Default);
 
         Exception error = await Assert.ThrowsAsync<HttpRequestException>(() => bank.EvictAsync("ann", default));
 

@@ -104,7 +104,7 @@ public sealed class ImportTests
     public async Task Imports_that_race_each_open_their_accounts_once_and_without_a_rate_limit()
     {
         await using Site site = await Site.StartAsync(options => options.Tls = false);
-        IBankOperator bank = Rest.Connect<IBankOperator>(AdminCredential.Find(site.Folder)!, AdminJson.Default);
+        IBankAdmin bank = Rest.Connect<IBankAdmin>(AdminCredential.Find(site.Folder)!, AdminJson.Default);
 
         // The padding makes each request larger than other routes allow.
         await Task.WhenAll("aab".Select(prefix => bank.ImportAsync(

@@ -80,8 +80,7 @@ public sealed class AdminTests
         http.DefaultRequestHeaders.Authorization =
             tls ? null : new("Bearer", File.ReadAllText(site.PathOf("clients/alice/token")).Trim());
 
-        foreach (MethodInfo method in typeof(IBankCommands).GetInterfaces().Append(typeof(IBankCommands))
-            .SelectMany(type => type.GetMethods()))
+        foreach (MethodInfo method in typeof(IBankAdmin).GetMethods())
         {
             Refit.HttpMethodAttribute route = method.GetCustomAttribute<Refit.HttpMethodAttribute>()!;
             using HttpRequestMessage request = new(

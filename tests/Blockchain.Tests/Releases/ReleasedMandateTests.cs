@@ -127,7 +127,7 @@ public abstract class ReleasedMandateTests(string version) : IAsyncLifetime
             foreach ((string name, JsonNode? expected) in Release.Expected("clean.tar.gz")["owed"]!.AsObject())
             {
                 ClientHost client = await _network.MemberAsync(name);
-                (client.Session.Internals.Owed!.DismissedBefore > 0).Should().Be(name == "carol");
+                (client.Session.Owed!.DismissedBefore > 0).Should().Be(name == "carol");
                 JsonNode found = await RunAsync(client, "owed");
                 foreach (JsonNode? row in found["owed"]!.AsArray().Concat(found["claims"]!.AsArray()))
                 {

@@ -10,7 +10,7 @@ namespace Blockchain.Tests.Terminal;
 
 /// <summary>One client of a network in memory, as its user sees it. Nothing moves but by what the user does, so that
 /// every answer is always the same.</summary>
-internal sealed class FakeSession(TestNetwork network, int id) : IClientSession
+internal sealed class FakeSession(TestNetwork network, int id) : IPartialSession
 {
     private readonly Lock _gate = new();
     private readonly TaskCompletionSource _submitted = new(TaskCreationOptions.RunContinuationsAsynchronously);

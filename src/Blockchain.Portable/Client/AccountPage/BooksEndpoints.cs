@@ -56,8 +56,8 @@ internal sealed class BooksEndpoints
     private static async Task<string?> FindGapAsync(Operation op) => op.Copy.State.Level switch
     {
         CopyLevel.Current =>
-            await op.Session.Internals.ProbeBankAsync(BankProbe.Fresh) is { IsAlarm: true } ? "alarm" : null,
-        _ when op.Session.Internals.HasSeenFork => "forked",
+            await op.Session.ProbeBankAsync(BankProbe.Fresh) is { IsAlarm: true } ? "alarm" : null,
+        _ when op.Session.HasSeenFork => "forked",
         CopyLevel.Partial => "partial",
         _ => "stale",
     };

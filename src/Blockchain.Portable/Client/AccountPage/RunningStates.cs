@@ -21,16 +21,16 @@ internal static class RunningStates
         ClientApplication app = host.Application;
         (IClientSession session, ClientStatus status) = (app.Session, await app.Queries.StatusAsync());
         TimeSpan idleAge = isWatched ? AlarmCheckInterval : TimeSpan.MaxValue;
-        BankRefusal? refusal = isLocal ? null : await session.Internals.ProbeBankAsync(
+        BankRefusal? refusal = isLocal ? null : await session.ProbeBankAsync(
             status is { Phase: ClientPhase.Following, IsReady: true } ? idleAge : BankProbe.Fresh);
 
         // The evidence comes first, so the balance is at least as new as it says.
         FreshnessReport freshness = await host.Session.ReadFreshnessAsync();
-        bool wasIncomplete = session.Internals.UnfinishedDownload is not null;
+        bool wasIncomplete = session.UnfinishedDownload is not null;
         AccountOverview? account = await app.Accounts.OverviewAsync();
 
         // Until a download has stored a page, the balance is that of the last visit, which has its own banner.
-        bool isIncomplete = wasIncomplete || session.Internals.UnfinishedDownload is not null;
+        bool isIncomplete = wasIncomplete || session.UnfinishedDownload is not null;
         OwedOperations debts = new(session);
         OwedAnswer owed = await debts.ReadNoticesAsync();
         bool isWaiting = account is { PendingCount: > 0 } || account?.Held.Any(each => !each.Entry.CanCancel) == true;
@@ -55,7 +55,7 @@ internal static class RunningStates
                 await debts.CountLowPayerNoticesAsync()),
             IsBankRestoring = refusal is { IsRestoring: true },
             IsBankAlarmed = refusal is { IsAlarm: true },
-            HasBankOtherLedger = session.Internals.HasBankOtherLedger,
+            HasBankOtherLedger = session.HasBankOtherLedger,
         };
     }
 }

@@ -51,20 +51,20 @@ internal sealed class AccountQueries(IClientSession session)
     public Task<long?> BlocksToOpenAsync() => session.ReadAsync<long?>(process =>
     {
         long upToView = process.View?.Index + 1 ?? 0;
-        long total = Math.Max(upToView, session.Internals.UnfinishedDownload?.Target ?? 0);
+        long total = Math.Max(upToView, session.UnfinishedDownload?.Target ?? 0);
         return total > process.Ledger.Count ? total : null;
     });
 
     /// <summary>How many blocks the client has without a gap, verified or not.</summary>
     public Task<long> DownloadedAsync() =>
-        session.ReadAsync(process => Math.Max(process.Chain.ContiguousCount, session.Internals.PageReached));
+        session.ReadAsync(process => Math.Max(process.Chain.ContiguousCount, session.PageReached));
 
     /// <returns>Null until the chain has the account, and during a first download, which passes through its past.
     /// </returns>
     public Task<AccountOverview?> OverviewAsync() => session.ReadAsync(process =>
     {
         LedgerState ledger = process.Ledger;
-        bool isFirstDownload = session.Internals.UnfinishedDownload is { From: 0 };
+        bool isFirstDownload = session.UnfinishedDownload is { From: 0 };
         if (isFirstDownload || ledger.Find(process.Id) is not { } own)
         {
             return null;

@@ -265,8 +265,8 @@ internal sealed class BankWait(
     /// </returns>
     private async Task<ClientStatus?> UnreadyStatusAsync(Needs needs, CancellationToken cancellation)
     {
-        await (needs == Needs.Membership ? session.Internals.EnrollAsync(cancellation) : ValueTask.CompletedTask);
-        if (session.Internals.IsKnownMember)
+        await (needs == Needs.Membership ? session.EnrollAsync(cancellation) : ValueTask.CompletedTask);
+        if (session.IsKnownMember)
         {
             return null;
         }
@@ -316,7 +316,7 @@ internal sealed class BankWait(
         {
             IsOutage = refusal is null && !session.BankReachable && !session.IsAnswered
                 && status is { Id: > 0, Phase: ClientPhase.Joining or ClientPhase.Installing }
-                && status.Id <= status.Accounts && !session.Internals.HasSeenFork,
+                && status.Id <= status.Accounts && !session.HasSeenFork,
         };
     }
 

@@ -215,7 +215,7 @@ internal sealed class BatchOperations(
     private BatchItem Update(BatchItem item, LedgerState ledger)
     {
         if (item.Status is BatchStatus.Ready or BatchStatus.Pending or BatchStatus.Cancelled
-            && session.Internals.Rechecks?.Find(item.Order.Key) is { } withdrawn)
+            && session.Rechecks?.Find(item.Order.Key) is { } withdrawn)
         {
             return new(item.Line, item.Order, item.Transfer with { Id = default }, BatchStatus.Held, null)
             {
@@ -235,7 +235,7 @@ internal sealed class BatchOperations(
 
         return item.Status switch
         {
-            BatchStatus.Pending when session.Internals.IsCopied(item.Transfer.Id) =>
+            BatchStatus.Pending when session.IsCopied(item.Transfer.Id) =>
                 Dropped(item, SubmitFault.DuplicateId),
             BatchStatus.Pending when ledger.TryFind(item.Transfer.Id, out long index, out Outcome outcome) =>
                 Recorded(item, index, outcome),

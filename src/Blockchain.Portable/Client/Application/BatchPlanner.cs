@@ -46,7 +46,7 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, BatchOrder batch)
         {
             if (checker.Errors.Count == 0)
             {
-                CollectionCheck collections = new(process, session.Internals.Owed, keys);
+                CollectionCheck collections = new(process, session.Owed, keys);
                 collections.Mark(planner._items, order);
                 checker.Notes.AddRange(collections.Notes);
             }

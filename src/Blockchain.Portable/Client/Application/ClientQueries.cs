@@ -82,7 +82,7 @@ internal sealed class ClientQueries(IClientSession session)
             return Rejection.Of(SubmitFault.Stopped);
         }
 
-        return session.Internals.HasSeenFork
+        return session.HasSeenFork
             ? new Rejection(
                 RejectionCode.Unreachable,
                 "this client stopped on a fork in an earlier run, and cannot confirm a payment until the bank has "
@@ -145,12 +145,12 @@ internal sealed class ClientQueries(IClientSession session)
     public WhyReport Why(ClientProcess process)
     {
         WhyReport report = process.Why();
-        if (report.Token is null || report.Token != session.Internals.HeldToken)
+        if (report.Token is null || report.Token != session.HeldToken)
         {
             return report;
         }
 
-        double seconds = session.Internals.Hold.TotalSeconds;
+        double seconds = session.Hold.TotalSeconds;
         return report with { State = $"in the critical section, holding the lock for {seconds:0.###}s (--hold)" };
     }
 
@@ -164,7 +164,7 @@ internal sealed class ClientQueries(IClientSession session)
     /// <summary>The other followers that are outside the view. Only the bank knows them.</summary>
     public async Task<PeerLine[]> FollowersAsync(CancellationToken cancellation)
     {
-        MemberDto[] followers = await session.Internals.FollowersAsync(cancellation);
+        MemberDto[] followers = await session.FollowersAsync(cancellation);
         return await session.ReadAsync(process => followers.Where(each => each.Id != process.Id)
             .Select(each => new PeerLine(each.Id, process.Ledger.Find(each.Id)?.Name ?? "", each.Endpoint, false))
             .ToArray());
@@ -178,7 +178,7 @@ internal sealed class ClientQueries(IClientSession session)
     public Task<Dictionary<TransferId, long>> BlocksOfAsync(IReadOnlyList<Transfer> transfers) =>
         session.ReadAsync(process => transfers
             .Select(each => (each.Id, Index: process.Ledger.TryFind(each.Id, out long at, out _) ? at : -1))
-            .Where(each => each.Index >= 0 && !session.Internals.IsCopied(each.Id)).ToDictionary());
+            .Where(each => each.Index >= 0 && !session.IsCopied(each.Id)).ToDictionary());
 
     /// <summary>The transfer in a block that is known to hold one.</summary>
     public async Task<TransferResult.Recorded> RecordedAsync(long index)

@@ -20,7 +20,7 @@ internal sealed class CopyGuard(IClientSession session, TimeProvider time, Requi
     /// <summary>Applies the operation's requirement, before it runs.</summary>
     public async Task EnforceAsync()
     {
-        bool isLinkedMember = session.Internals.IsKnownMember && session.BankReachable;
+        bool isLinkedMember = session.IsKnownMember && session.BankReachable;
         bool mustAsk = requirement.Check == CopyCheck.Ask
             || (requirement.Check == CopyCheck.AskUnlessMember && !isLinkedMember);
         if (mustAsk || Obstacle is not null)
@@ -68,13 +68,13 @@ internal sealed class CopyGuard(IClientSession session, TimeProvider time, Requi
     // A plain payment must not cost another visit to the event loop.
     private async Task<CopyState> RecallAsync()
     {
-        bool mustLook = session.Internals.UnfinishedDownload is not null || requirement.Accepts > CopyLevel.Partial;
+        bool mustLook = session.UnfinishedDownload is not null || requirement.Accepts > CopyLevel.Partial;
         if (mustLook && await AssessAsync() is { IsPartial: true } partial)
         {
             return partial;
         }
 
-        return session.Internals.HasSeenFork ? CopyState.Stale : CopyState.Current;
+        return session.HasSeenFork ? CopyState.Stale : CopyState.Current;
     }
 
     private async Task<CopyState> AskAsync(TimeSpan timeout, CancellationToken cancellation) =>
@@ -83,13 +83,13 @@ internal sealed class CopyGuard(IClientSession session, TimeProvider time, Requi
     private async Task<bool> IsConfirmedAsync(TimeSpan timeout, CancellationToken cancellation)
     {
         bool readsOffline = caller.IsAtPrompt && requirement.Needs == Needs.Chain && !session.BankReachable;
-        if (readsOffline || Obstacle is not null || !await session.Internals.TrySyncAsync(timeout, cancellation))
+        if (readsOffline || Obstacle is not null || !await session.TrySyncAsync(timeout, cancellation))
         {
             return false;
         }
 
         // A bank that is being restored may itself lack blocks that another client has.
-        return await session.Internals.RulesOutRestoreAsync(cancellation) && !session.Internals.HasSeenFork;
+        return await session.RulesOutRestoreAsync(cancellation) && !session.HasSeenFork;
     }
 
     private Task<CopyState> AssessAsync() => session.ReadAsync(process => CopyState.Unconfirmed(session, process));

@@ -33,7 +33,7 @@ internal sealed record CopyState(CopyLevel Level, string? Warning)
     /// <summary>The download that makes a copy partial, even before its first page has arrived.</summary>
     public static DownloadMark? FindDownload(IClientSession session, ClientProcess process)
     {
-        if (session.Internals.UnfinishedDownload is { } stored)
+        if (session.UnfinishedDownload is { } stored)
         {
             return stored;
         }

@@ -12,7 +12,7 @@ internal sealed record CopyStatus(string Code, Witnessed? Confirmed, Witnessed? 
 
     public static Task<CopyStatus> ReadAsync(IClientSession session) => session.ReadAsync(
         process => new CopyStatus(
-            CodeOf(process.Ledger), session.Internals.Witnesses?.Confirmed, session.Internals.Witnesses?.Disputed));
+            CodeOf(process.Ledger), session.Witnesses?.Confirmed, session.Witnesses?.Disputed));
 
     private static string CodeOf(LedgerState ledger) => ledger.Count == 0
         ? string.Empty

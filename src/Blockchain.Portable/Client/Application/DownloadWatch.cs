@@ -33,7 +33,7 @@ internal sealed class DownloadWatch(IClientSession session, TimeProvider time, A
         _behindSince = isBehind || isDownloading ? _behindSince ?? time.GetTimestamp() : null;
         IsCatchingUp = _behindSince is { } since && time.GetElapsedTime(since) >= MinLag;
 
-        long position = Math.Max(blocks, session.Internals.PageReached);
+        long position = Math.Max(blocks, session.PageReached);
         if (position + settled > _furthest)
         {
             (_furthest, _unreported) = (position + settled, position);

@@ -33,7 +33,7 @@ internal sealed record HeldTransfer(Transfer Transfer, IntentOrigin Origin, stri
     /// <inheritdoc cref="All"/>
     public static HeldTransfer Of(Transfer transfer, ClientProcess process, IClientSession session)
     {
-        IntentOrigin origin = session.Internals.OriginOf(transfer.Id) is { } own && !process.Ledger.Holds(own.Anchor)
+        IntentOrigin origin = session.OriginOf(transfer.Id) is { } own && !process.Ledger.Holds(own.Anchor)
             ? own
             : new IntentOrigin(process.Ledger.Anchor).Abandon(transfer, process.Ledger);
         return new HeldTransfer(transfer, origin, session.Name, process.HoldOf(transfer.Id));

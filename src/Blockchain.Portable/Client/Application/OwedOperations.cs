@@ -11,7 +11,7 @@ internal sealed class OwedOperations(IClientSession session)
 {
     private long _seen;
 
-    private OwedFile Decisions => session.Internals.Owed ?? throw new NotSupportedException();
+    private OwedFile Decisions => session.Owed ?? throw new NotSupportedException();
 
     public Task<OwedAnswer> ReadAsync() => session.ReadAsync(Describe);
 
@@ -31,7 +31,7 @@ internal sealed class OwedOperations(IClientSession session)
 
     /// <summary>How many of those the collector has not dismissed.</summary>
     public Task<int> CountLowPayerNoticesAsync() => session.ReadAsync(process =>
-        FindLowPayers(process, session.Internals.Owed?.DismissedBefore ?? 0).Count());
+        FindLowPayers(process, session.Owed?.DismissedBefore ?? 0).Count());
 
     public async Task DismissAsync() => Decisions.Dismiss(await session.ReadAsync(process => process.Ledger.Count));
 
@@ -113,7 +113,7 @@ internal sealed class OwedOperations(IClientSession session)
 
     private OwedAnswer Notices(ClientProcess process, long from)
     {
-        long first = Math.Max(from, session.Internals.Owed?.DismissedBefore ?? 0);
+        long first = Math.Max(from, session.Owed?.DismissedBefore ?? 0);
         OwedAnswer all = Describe(process);
         return all with
         {
@@ -129,7 +129,7 @@ internal sealed class OwedOperations(IClientSession session)
             "owed",
             Array.FindAll(
                 OwedRow.All(ledger, each => each.Collector == own),
-                row => session.Internals.Owed?.IsForgiven(row.Payer, row.Key) != true),
+                row => session.Owed?.IsForgiven(row.Payer, row.Key) != true),
             OwedRow.All(ledger, each => each.Payer == own),
             [
                 .. ledger.Collections.Histories.Where(each => each.Payer == own)

@@ -84,7 +84,7 @@ internal sealed class TransferOperations(
     public async Task<TransferResult?> FindAsync(TransferId id)
     {
         (long? index, TransferResult? found) = await session.ReadAsync<(long?, TransferResult?)>(process =>
-            process.Ledger.TryFind(id, out long at, out _) && !session.Internals.IsCopied(id)
+            process.Ledger.TryFind(id, out long at, out _) && !session.IsCopied(id)
                 ? (at, null)
                 : (null, FindUnrecorded(id, process)));
         if (found is TransferResult.Pending pending)
@@ -141,7 +141,7 @@ internal sealed class TransferOperations(
         attempt.Begin();
         if (await FindAsync(id) is TransferResult.Held { Stored.State: HoldState.PaidElsewhere })
         {
-            await session.Internals.SendHeldAsync(id);
+            await session.SendHeldAsync(id);
         }
 
         if (await FindAsync(id) is TransferResult.Pending)
@@ -193,7 +193,7 @@ internal sealed class TransferOperations(
 
     private TransferResult? FindUnrecorded(TransferId id, ClientProcess process)
     {
-        if (session.Internals.IsCopied(id))
+        if (session.IsCopied(id))
         {
             return new TransferResult.Rejected(Rejection.Of(SubmitFault.DuplicateId));
         }
@@ -208,7 +208,7 @@ internal sealed class TransferOperations(
             : FindWithdrawn(id);
     }
 
-    private TransferResult? FindWithdrawn(TransferId id) => session.Internals.Rechecks?.Find(id) is { } withdrawn
+    private TransferResult? FindWithdrawn(TransferId id) => session.Rechecks?.Find(id) is { } withdrawn
         ? new TransferResult.Rejected(CollectionCheck.Held(withdrawn.Transfer, withdrawn.Cause))
         : default(TransferResult);
 
@@ -249,7 +249,7 @@ internal sealed class TransferOperations(
         OrderCheck check = OrderCheck.Of(order, process, keys, lookalikes);
         check = order.IsCommand ? UnreportedTwins.Review(check, order.IsStrict, process, session) : check;
         return CollectionCheck.Concerns(check, process)
-            ? new CollectionCheck(process, session.Internals.Owed, keys).Review(check, order.IsStrict, isListRow)
+            ? new CollectionCheck(process, session.Owed, keys).Review(check, order.IsStrict, isListRow)
             : check;
     }
 

@@ -11,7 +11,7 @@ internal static class UnreportedTwins
     /// <summary>Completes the check of a command. On the event loop only.</summary>
     public static OrderCheck Review(OrderCheck check, bool isStrict, ClientProcess process, IClientSession session)
     {
-        if (check is not { Key.State: KeyState.New, Rejection: null } || session.Internals.Payments is not { } payments)
+        if (check is not { Key.State: KeyState.New, Rejection: null } || session.Payments is not { } payments)
         {
             return check;
         }
@@ -19,7 +19,7 @@ internal static class UnreportedTwins
         Transfer[] twins =
         [
             .. payments.Unreported.Where(each => IsTwin(each, check.Transfer) && MayBePaid(each.Id, process)
-                && !session.Internals.IsCopied(each.Id)),
+                && !session.IsCopied(each.Id)),
         ];
         if (isStrict)
         {

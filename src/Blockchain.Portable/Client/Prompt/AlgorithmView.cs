@@ -41,8 +41,8 @@ internal sealed class AlgorithmView
     {
         _app = app;
         _runner = new CommandRunner(app, Print, columns: () => Columns);
-        _trace = app.Session.Internals.Trace ?? throw new NotSupportedException();
-        _delays = app.Session.Internals.Delays ?? throw new NotSupportedException();
+        _trace = app.Session.Trace ?? throw new NotSupportedException();
+        _delays = app.Session.Delays ?? throw new NotSupportedException();
         PeerDelays configured = _delays.Delays;
         _closing = TimeProvider.System.CreateTimer(
             state => _ = CloseAsync(configured), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
@@ -168,7 +168,7 @@ internal sealed class AlgorithmView
     {
         KeepOpen();
         _trace.Flush(line => Keep(_traced, line));
-        await (_role == Role.Audience ? ValueTask.CompletedTask : _app.Session.Internals.EnrollAsync(cancellation));
+        await (_role == Role.Audience ? ValueTask.CompletedTask : _app.Session.EnrollAsync(cancellation));
     }
 
     private void KeepOpen()

@@ -17,7 +17,7 @@ internal static class DelayCommand
 
     public static async Task<Reply> RunAsync(Command.Delay command, ClientApplication app)
     {
-        DelayLine line = app.Session.Internals.Delays ?? throw new NotSupportedException();
+        DelayLine line = app.Session.Delays ?? throw new NotSupportedException();
         ClientStatus status = await app.Queries.StatusAsync();
 
         // --delay may have named a client that does not exist, and that entry must be removable.

@@ -25,9 +25,9 @@ internal static class Notices
             { Phase: ClientPhase.Following } => "following",
             _ => peers.Length == 0 ? "no peers yet" : $"peers {names.List(peers)}",
         };
-        string trace = session.Internals.Trace is { IsOn: true } ? "'trace off' hides" : "'trace on' shows";
+        string trace = session.Trace is { IsOn: true } ? "'trace off' hides" : "'trace on' shows";
         string copy = status.HasFollowed
-            ? $"\n{CopyText.Confirmed(session.Internals.Witnesses?.Confirmed)}"
+            ? $"\n{CopyText.Confirmed(session.Witnesses?.Confirmed)}"
             : string.Empty;
         return $"{session.Name}{account} {dot} bank {bank} {dot} {others}\n"
             + (balance is null ? string.Empty : $"{balance}\n")
@@ -48,7 +48,7 @@ internal static class Notices
 
     /// <summary>An extra line that reminds the user of this client's delays; empty if there are none.</summary>
     public static async Task<string> DelaysAsync(IClientSession session) =>
-        session.Internals.Delays is { } line && await line.DescribeAsync() is (true, var text)
+        session.Delays is { } line && await line.DescribeAsync() is (true, var text)
             ? $"\n{text}"
             : string.Empty;
 

@@ -30,7 +30,7 @@ public static class StopReason
 
     /// <summary>The reply for an event, whose text suggests a namesake where it would advise a recovery.</summary>
     internal static Reply? Of(ClientEvent happened, IClientSession session) =>
-        happened is ClientEvent.JoinRefused { Reason: JoinRefusal.NameTaken } && session.Internals.Namesake is { } meant
+        happened is ClientEvent.JoinRefused { Reason: JoinRefusal.NameTaken } && session.Namesake is { } meant
             ? Of(happened)! with
             {
                 Lines =

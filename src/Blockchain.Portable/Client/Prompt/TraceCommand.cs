@@ -16,7 +16,7 @@ internal static class TraceCommand
 
     public static Reply Run(Command.Trace command, IClientSession session)
     {
-        ProtocolTrace trace = session.Internals.Trace ?? throw new NotSupportedException();
+        ProtocolTrace trace = session.Trace ?? throw new NotSupportedException();
         trace.IsOn = command.On ?? trace.IsOn;
         return Replies.Text("trace", trace.IsOn ? "trace is on" : "trace is off; 'trace on' starts it");
     }

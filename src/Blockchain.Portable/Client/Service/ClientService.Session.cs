@@ -167,10 +167,6 @@ internal sealed partial class ClientService
     }
 
     /// <inheritdoc/>
-    public Task UpgradeLedgerAsync(CancellationToken cancellationToken) =>
-        UpgradeLedgerAsync(Block.BookkeepingFormat, cancellationToken);
-
-    /// <inheritdoc/>
     public async Task UpgradeLedgerAsync(byte format, CancellationToken cancellationToken)
     {
         (Hash ledger, int account) = await ReadAsync(process => (process.Ledger.LedgerId, process.Id));

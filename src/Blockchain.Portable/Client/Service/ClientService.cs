@@ -24,7 +24,7 @@ internal sealed partial class ClientService(
     ChainWriter chain, IntentWriter intents, ClientMetrics metrics, TimeProvider time, ILogger<ClientService> logger,
     DelayLine delays, Downloads downloads, HistoryWriter? history = null, Host.IBufferedLog? log = null,
     IStepObserver? steps = null)
-    : BackgroundService, IClientSession, IClientInternals, ISyncTarget
+    : BackgroundService, IClientSession, ISyncTarget
 {
     private const int MostBeforeFlush = 64;
 

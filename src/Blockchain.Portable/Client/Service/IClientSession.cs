@@ -1,3 +1,5 @@
+using Blockchain.Client.Files;
+using Blockchain.Client.Links;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -11,7 +13,7 @@ namespace Blockchain.Client.Service;
 /// A running client as its user sees it. The prompt, scripts and the demonstration work through it, so that they can be
 /// tested without sockets. Any thread may call any member.
 /// </summary>
-public interface IClientSession
+internal interface IClientSession
 {
     /// <summary>Name of the client; it has one before it has an account.</summary>
     string Name { get; }
@@ -45,6 +47,48 @@ public interface IClientSession
     /// <see cref="ClientEvent.JoinRefused"/> or <see cref="ClientEvent.Alarm"/>.</summary>
     Broadcast<ClientEvent> Events { get; }
 
+    /// <summary>Whether the bank's address serves another ledger.</summary>
+    bool HasBankOtherLedger { get; }
+
+    /// <summary>True if the event loop's last step left the client in the lock group.</summary>
+    bool IsKnownMember { get; }
+
+    /// <summary>Whether it has stopped on a fork, in this run or an earlier one, and has not joined since.</summary>
+    bool HasSeenFork { get; }
+
+    /// <inheritdoc cref="BankCalls.PageReached"/>
+    long PageReached { get; }
+
+    /// <inheritdoc cref="Downloads.Unfinished"/>
+    DownloadMark? UnfinishedDownload { get; }
+
+    /// <summary>The client that was probably meant, if this one has no account.</summary>
+    Namesake? Namesake { get; }
+
+    /// <summary>The protocol trace.</summary>
+    ProtocolTrace? Trace { get; }
+
+    /// <inheritdoc cref="ClientOptions.Hold"/>
+    TimeSpan Hold { get; }
+
+    /// <inheritdoc cref="HeldRequest.Current"/>
+    Token? HeldToken { get; }
+
+    /// <summary>The artificial delays.</summary>
+    DelayLine? Delays { get; }
+
+    /// <summary>What other clients have said about this chain.</summary>
+    WitnessLog? Witnesses { get; }
+
+    /// <summary>The owner's decisions about unpaid collections.</summary>
+    OwedFile? Owed { get; }
+
+    /// <summary>The payments whose result somebody has not heard.</summary>
+    UntoldPayments? Payments { get; }
+
+    /// <summary>The checks of queued transfers.</summary>
+    Rechecks? Rechecks { get; }
+
     /// <summary>There is a user: each transfer that is accepted from now on is kept until <see cref="Told"/>, also over
     /// a crash.</summary>
     void TellFromNowOn();
@@ -71,39 +115,32 @@ public interface IClientSession
     Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<PaymentOrder> orders);
 
     /// <summary>Submits one transfer, withdrawal or refund. Completes when it is on disk or refused.</summary>
-    Task<SubmitResult> SubmitAsync(PaymentOrder order) => order.Terms is null
-        ? SubmitAsync(order.To, order.Amount, order.Memo, order.PaymentKey)
-        : throw new NotSupportedException();
+    Task<SubmitResult> SubmitAsync(PaymentOrder order);
 
     /// <summary>Like <see cref="SubmitAllAsync"/>, but the ledger pays all of these plain transfers or none.</summary>
-    Task<ClientEvent[]> SubmitAtomicAsync(IReadOnlyList<PaymentOrder> orders) => throw new NotSupportedException();
+    Task<ClientEvent[]> SubmitAtomicAsync(IReadOnlyList<PaymentOrder> orders);
 
     /// <summary>Whether this is a group's bank, and the client's current key has no known backup.</summary>
-    bool LacksBackup => false;
+    bool LacksBackup { get; }
 
-    /// <summary>Asks the bank to move the ledger to format 3.</summary>
-    /// <exception cref="ApiException">The operator has to confirm it (409), or the bank is too old (404).</exception>
-    Task UpgradeLedgerAsync(CancellationToken cancellationToken) => throw new NotSupportedException();
-
-    /// <summary>The same for format 3 or 4. A bank that does not know the format answers 403.</summary>
-    Task UpgradeLedgerAsync(byte format, CancellationToken cancellationToken) => UpgradeLedgerAsync(cancellationToken);
+    /// <summary>Asks the bank to move the ledger to format 3 or 4.</summary>
+    /// <exception cref="ApiException">The operator has to confirm it (409).</exception>
+    Task UpgradeLedgerAsync(byte format, CancellationToken cancellationToken);
 
     /// <summary>Cancels a pending transfer. Completes when the cancellation is on disk.</summary>
     /// <returns>False if it is not pending, or the bank may already have received it.</returns>
-    Task<bool> CancelAsync(TransferId id) => Task.FromResult(false);
+    Task<bool> CancelAsync(TransferId id);
 
     /// <summary>Makes a client with <see cref="ClientOptions.JoinOnDemand"/> join the view.</summary>
-    void Join()
-    {
-    }
+    void Join();
 
     /// <summary>Brings the chain of a client that has not joined up to date, without adding a block.</summary>
     /// <returns>False if the client has to join instead, or is already doing so.</returns>
-    Task<bool> TryCatchUpAsync(CancellationToken cancellationToken) => Task.FromResult(false);
+    Task<bool> TryCatchUpAsync(CancellationToken cancellationToken);
 
     /// <summary>Waits briefly until the chain has every block that the bank has now. A member lags by a moment, which
     /// must not make it refuse to spend money that has just arrived.</summary>
-    Task SyncAsync() => Task.CompletedTask;
+    Task SyncAsync();
 
     /// <summary>Words that call the clients by their names.</summary>
     async Task<Wording> NamesAsync()
@@ -138,6 +175,37 @@ public interface IClientSession
     /// <summary>Audits the own stored chain from its first byte and compares it with the bank's signed
     /// checkpoint.</summary>
     Task<VerifyResult> VerifyAsync(CancellationToken cancellationToken);
+
+    /// <summary>The history on which one of <see cref="Unfinished"/> was entered; null for any other
+    /// transfer.</summary>
+    IntentOrigin? OriginOf(TransferId id);
+
+    /// <summary>Whether an accepted transfer is one of the <see cref="CopiedIds"/>.</summary>
+    bool IsCopied(TransferId id);
+
+    /// <inheritdoc cref="ClientInput.SendHeld"/>
+    ValueTask SendHeldAsync(TransferId id);
+
+    /// <summary>Decides on an order and submits it, in one visit to the event loop where possible.</summary>
+    /// <returns>Null if <paramref name="decide"/> returns no order.</returns>
+    Task<SubmitResult?> TrySubmitAsync(Func<ClientProcess, PaymentOrder?> decide);
+
+    /// <summary>Asks the bank how long its ledger is, with or without a link, and waits for those blocks.</summary>
+    /// <returns>False if the chain may be behind: the bank did not answer, or the blocks did not arrive in time.
+    /// </returns>
+    Task<bool> TrySyncAsync(TimeSpan timeout, CancellationToken cancellationToken);
+
+    /// <summary>Whether the bank says now that it is not being restored. False if it does not answer.</summary>
+    Task<bool> RulesOutRestoreAsync(CancellationToken cancellationToken);
+
+    /// <summary>Why the bank accepts no transfers, from the <see cref="BankProbe"/>.</summary>
+    Task<BankRefusal?> ProbeBankAsync(TimeSpan maxAge);
+
+    /// <summary>Makes a follower join the lock group, or stay in it, because it is about to pay.</summary>
+    ValueTask EnrollAsync(CancellationToken cancellationToken);
+
+    /// <summary>The bank's followers outside the view; none if it cannot be asked.</summary>
+    Task<MemberDto[]> FollowersAsync(CancellationToken cancellationToken);
 }
 
 /// <summary>A block of the own chain with everything that is derived from its place.</summary>

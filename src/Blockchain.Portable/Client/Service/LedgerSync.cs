@@ -10,7 +10,7 @@ internal sealed class LedgerSync(ISyncTarget client, TimeProvider time)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
 
-    /// <inheritdoc cref="IClientInternals.TrySyncAsync"/>
+    /// <inheritdoc cref="IClientSession.TrySyncAsync"/>
     public async Task<bool> TrySyncAsync(TimeSpan timeout, CancellationToken cancellation)
     {
         if (client.IsJoinDeferred)

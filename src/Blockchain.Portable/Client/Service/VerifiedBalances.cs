@@ -35,7 +35,7 @@ internal sealed class VerifiedBalances(IClientSession session, Inbox inbox, Bank
         }
 
         // The user holds blocks back in order to watch them arrive late, and catching up would spoil that.
-        if (session.Internals.Delays is { } delays && (await delays.DescribeAsync()).IsActive)
+        if (session.Delays is { } delays && (await delays.DescribeAsync()).IsActive)
         {
             return [.. answer.Select(account => account with { IsUnverified = true })];
         }
