@@ -6,6 +6,7 @@ using Blockchain.Client.Service;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Payments;
+using Blockchain.Tests.Terminal;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Blockchain.Tests.Client;

@@ -6,6 +6,7 @@ using Blockchain.Core.Messages;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Blockchain.Host.Links;
+using Blockchain.Tests.Links;
 
 namespace Blockchain.Tests.Fuzzing;
 
@@ -115,7 +116,7 @@ internal static class WireTargets
     private static bool TakesHello(byte[] bytes)
     {
         using ScriptedSocket socket = new(bytes, [2, 3, .. bytes.Take(64)]);
-        Action accepting = () => Handshake
+        Action accepting = () => TestHandshake
             .AcceptAsync(socket, Samples.LedgerId, 1, Keys, id => id < 100 ? Samples.BankKey : null, default)
             .GetAwaiter().GetResult();
         accepting.Should().Throw<LinkFaultException>();
@@ -125,7 +126,7 @@ internal static class WireTargets
     private static bool RefusesChallenge(byte[] bytes)
     {
         using ScriptedSocket socket = new(bytes);
-        Action connecting = () => Handshake
+        Action connecting = () => TestHandshake
             .ConnectAsync(socket, Samples.LedgerId, 2, Keys, 1, Samples.BankKey, default).GetAwaiter().GetResult();
         connecting.Should().Throw<LinkFaultException>();
         socket.Sent.Should().HaveCount(1, "a proof is given only to the holder of the key");

@@ -6,6 +6,7 @@ using Blockchain.Tests.Client;
 using Blockchain.Tests.Input;
 using Blockchain.Tests.Mandates;
 using Blockchain.Tests.Operations;
+using Blockchain.Tests.Terminal;
 
 namespace Blockchain.Tests.Guidance;
 

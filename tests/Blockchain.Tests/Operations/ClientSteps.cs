@@ -3,6 +3,7 @@ using Blockchain.Client;
 using Blockchain.Client.Application;
 using Blockchain.Client.Prompt;
 using Blockchain.Tests.Client;
+using Blockchain.Tests.Terminal;
 
 namespace Blockchain.Tests.Operations;
 

@@ -5,6 +5,7 @@ using Blockchain.Client.Service;
 using Blockchain.Host.Http;
 using Blockchain.Tests.Client;
 using Blockchain.Tests.Operations;
+using Blockchain.Tests.Terminal;
 
 namespace Blockchain.Tests.Releases;
 

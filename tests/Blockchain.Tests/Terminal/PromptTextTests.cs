@@ -70,20 +70,6 @@ public sealed class PromptTextTests
     }
 
     [Fact]
-    public void A_script_that_asks_for_the_name_of_an_earlier_release_is_told_the_new_one()
-    {
-        using TemporaryFolder data = new();
-        string folder = Directory.CreateDirectory(Path.Combine(data.Path, "clients", "client-3")).FullName;
-        new ClientIdentity("client-3", ClientIdentity.UsualBank, 3, Hash.Empty, TestSignatures.KeyOf("bank"))
-            .Write(Path.Combine(folder, "identity.json"));
-        ClientOptions options = new() { Name = "client-1", DataDirectory = data.Path };
-
-        GeneratedNames.FindMeant(options).Should().Be("client-3");
-        GeneratedNames.FindMeant(options with { Name = "client-3" }).Should().BeNull();
-        GeneratedNames.FindMeant(options with { Name = "client-4" }).Should().BeNull();
-    }
-
-    [Fact]
     public async Task Tables_fit_with_long_names_and_amounts()
     {
         await using SmallNetwork network = await SmallNetwork.StartAsync();

@@ -11,7 +11,7 @@ namespace Blockchain.Client.Prompt;
 
 /// <summary>Carries out commands on a running client. What they print is made here, so prompt, pipe and <c>-c</c>
 /// agree.</summary>
-public sealed class CommandRunner
+internal sealed class CommandRunner
 {
     private readonly ClientApplication _app;
     private readonly Action<string>? _notice;

@@ -8,7 +8,7 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Client.Prompt;
 
 /// <summary>Why a client stopped for good.</summary>
-public static class StopReason
+internal static class StopReason
 {
     /// <summary>The reply for an event that stops a client; null for every other.</summary>
     public static Reply? Of(ClientEvent happened) => happened switch
