@@ -154,7 +154,9 @@ public sealed class BankLinkTests : IAsyncDisposable
             LinkConnection connection = new(socket, hasChecksums: true);
             _accepted.Writer.TryWrite(connection);
             await connection.RunAsync(
-                frame => _received.Writer.TryWrite(MessageCodec.DecodeToBank(frame.Span)), context.RequestAborted);
+                frame => _ = MessageCodec.DecodeToBank(frame.Span) is var message and not ToBank.WallClock
+                    && _received.Writer.TryWrite(message),
+                context.RequestAborted);
         });
         Uri address = await WebListening.StartAsync(_bank, "a free port", default);
         _banks = new BankAddresses(addresses?.Invoke(address) ?? address, lookUp);

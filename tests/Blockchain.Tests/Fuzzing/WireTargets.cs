@@ -99,7 +99,9 @@ internal static class WireTargets
         writer.U32(2);
         writer.U32(1);
         writer.Hash(Hash.Empty);
-        return writer.ToArray();
+        byte[] hello = writer.ToArray();
+        HandshakeChecksum.WriteOffer(hello);
+        return hello;
     }
 
     private static byte[] Challenge()
@@ -109,7 +111,7 @@ internal static class WireTargets
         writer.U8(2);
         writer.Hash(Hash.Empty);
         writer.Signature(Samples.Signature);
-        return writer.ToArray();
+        return HandshakeChecksum.Append(writer.Written);
     }
 
     // A hello is taken when it is answered with a challenge. A proof cannot be made without a key.

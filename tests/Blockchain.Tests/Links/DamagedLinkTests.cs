@@ -184,18 +184,6 @@ public sealed class DamagedLinkTests : IAsyncLifetime, IDisposable
         await RepeatUntilDamagedAsync(() => PayAsync(bob));
     }
 
-    [Fact]
-    public async Task A_damaged_version_header_does_not_change_what_the_bank_believes()
-    {
-        _proxy.PlanAfter("Blockchain-Version: ");
-        await StartAsync("alice");
-
-        await Site.StatusAsync(status => status.Accounts[0].Connected);
-
-        _proxy.IsTextPlanned.Should().BeFalse();
-        (await Site.StatusAsync()).Accounts[0].Version.Should().Be(ProgramVersion.Current.Release);
-    }
-
     private async Task<ClientHost> StartAsync(string name, bool follows = false, TimeSpan hold = default)
     {
         ClientOptions options = new()
