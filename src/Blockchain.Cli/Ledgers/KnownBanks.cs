@@ -18,15 +18,6 @@ public static class KnownBanks
                 .FirstOrDefault(known => known.Authority == address.Authority && known.Fragment.Length > 0) ?? address
             : address;
 
-    /// <summary>Completes the https address of a client with the key that one of these banks has for it.</summary>
-    /// <returns>Null when no bank that answers has a member there.</returns>
-    public static async Task<Uri?> FindMemberAsync(Uri address, DataFolders folders, CancellationToken cancellation)
-    {
-        ReadAccess? member = await FindMemberAccessAsync(address, folders, cancellation);
-        member?.Key?.Dispose();
-        return member?.Address;
-    }
-
     /// <summary>Finds credentials for reading at the address of a bank or client. An invitation can be revoked, so a
     /// member also presents the key of its account. The caller disposes of that key.</summary>
     internal static async Task<ReadAccess> FindAccessAsync(

@@ -4,7 +4,7 @@ using Blockchain.Benchmarks.Network;
 using Blockchain.Benchmarks.Peers;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
-using Blockchain.Simulator.Overload;
+using Blockchain.Tests.Overload;
 
 namespace Blockchain.Benchmarks.Classes;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
-using Blockchain.Simulator.Overload;
+using Blockchain.Tests.Overload;
 
 namespace Blockchain.Benchmarks.Classes;
 

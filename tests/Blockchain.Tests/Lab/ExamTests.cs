@@ -78,8 +78,12 @@ public sealed class ExamTests
         Grades.Gradescope(verdicts).Should().Contain("\"max_score\": 10").And.Contain("\"score\": 0");
     }
 
-    internal static Verdict Judge(Func<INode> start, string level, ulong last, ulong first = 1) =>
-        new Exam(start, first, last, null, CancellationToken.None).Judge(Level.All.Single(one => one.Name == level));
+    internal static Verdict Judge(Func<INode> start, string level, ulong last, ulong first = 1)
+    {
+        using LevelRun run = new(
+            start, Level.All.Single(one => one.Name == level), new() { FirstSeed = first, LastSeed = last }, default);
+        return run.Run();
+    }
 
     /// <summary>Where a right program is.</summary>
     internal static string Node(string file) => Repository.PathOf(Repository.TestProject, "Lab", "nodes", file);

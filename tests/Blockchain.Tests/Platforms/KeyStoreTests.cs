@@ -72,8 +72,8 @@ public sealed class KeyStoreTests : IAsyncLifetime
     {
         Revoke();
 
-        (await KnownBanks.FindMemberAsync(new Uri("https://127.0.0.1:1"), new DataFolders(Home), default))
-            .Should().BeNull();
+        (await KnownBanks.FindAccessAsync(new Uri("https://127.0.0.1:1"), new DataFolders(Home), default))
+            .Key.Should().BeNull();
 
         ShouldAllBeDisposed();
     }

@@ -1,4 +1,4 @@
-using Blockchain.Simulator.Overload;
+using Blockchain.Tests.Overload;
 
 namespace Blockchain.Tests.Simulation;
 

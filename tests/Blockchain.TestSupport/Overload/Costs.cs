@@ -1,4 +1,4 @@
-namespace Blockchain.Simulator.Overload;
+namespace Blockchain.Tests.Overload;
 
 /// <summary>Assumed processor time of a host's work, in microseconds. Only the orders of magnitude matter.</summary>
 internal static class Costs

@@ -2,7 +2,7 @@ using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Simulator.Worlds;
 
-namespace Blockchain.Simulator.Overload;
+namespace Blockchain.Tests.Overload;
 
 /// <summary>The outcome of one scenario at a distance. Times are in round trips, and cover the payments whose client
 /// stayed awake; one that never settled counts with the time that it has waited.</summary>

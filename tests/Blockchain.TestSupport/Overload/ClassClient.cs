@@ -4,7 +4,7 @@ using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Simulator.Worlds;
 
-namespace Blockchain.Simulator.Overload;
+namespace Blockchain.Tests.Overload;
 
 /// <summary>Hosts a <see cref="ClientProcess"/> on a shared machine, where every message and handshake takes
 /// processor time.</summary>

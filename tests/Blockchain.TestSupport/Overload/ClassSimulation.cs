@@ -1,7 +1,7 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Simulator.Worlds;
 
-namespace Blockchain.Simulator.Overload;
+namespace Blockchain.Tests.Overload;
 
 /// <summary>The outcome of a simulated class. Times are virtual.</summary>
 /// <param name="Agreeing">Clients whose chain ends with the bank's last block.</param>

@@ -5,7 +5,7 @@ using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Simulator.Worlds;
 
-namespace Blockchain.Simulator.Overload;
+namespace Blockchain.Tests.Overload;
 
 /// <summary>Hosts a follower that is far from its bank, cannot dial peers, and may sleep. The timeouts and the number
 /// of round trips are those of the real host without TLS.</summary>

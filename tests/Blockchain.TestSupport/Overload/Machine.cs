@@ -1,6 +1,6 @@
 using Blockchain.Simulator.Worlds;
 
-namespace Blockchain.Simulator.Overload;
+namespace Blockchain.Tests.Overload;
 
 /// <summary>Processors shared round-robin by single-threaded processes. Its schedule counts microseconds.</summary>
 internal sealed class Machine(int cores, int slowdown)

@@ -5,7 +5,7 @@ using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Simulator.Worlds;
 
-namespace Blockchain.Simulator.Overload;
+namespace Blockchain.Tests.Overload;
 
 /// <summary>Hosts a <see cref="BankProcess"/> on a shared machine, with a reliable disk and network.</summary>
 internal sealed class ClassBank
