@@ -50,8 +50,7 @@ public sealed record AccountMandate(
     int Account, string Name, string? DisplayName, bool Managed, int Threshold, IReadOnlyList<string> Guardians,
     IReadOnlyList<string> GuardianOf, IReadOnlyList<AllowanceStatus> Allowances, IReadOnlyList<OpenApproval> Approvals)
 {
-    /// <summary>Who can take it over alone through a chain of guardians, in sentences. Null from a client before 0.6.0.
-    /// </summary>
+    /// <summary>Who can take it over alone through a chain of guardians, in sentences.</summary>
     public IReadOnlyList<string>? Warnings { get; init; }
 
     /// <inheritdoc cref="Payment.LocalCopy"/>

@@ -34,7 +34,7 @@ internal static class BookingCall
                 ? ExitCode.Failed
                 : ExitCode.Unreachable;
 
-            // An older bank's own message says "try again", which is not safe.
+            // A proxy's own message may say "try again", which is not safe.
             string cause = advice is not null && IsInDoubt(error) ? "the bank did not confirm it" : error.Message;
             throw attempt.Fail(exit, cause, error);
         }

@@ -8,6 +8,9 @@ namespace Blockchain.Bank.Service;
 /// <summary>Fetches missing blocks from a client, over its link.</summary>
 internal sealed class BlockFetcher(ClientQueries queries, BankLog log)
 {
+    private const int MaxWaits = 40;
+
+    private static readonly TimeSpan LinkWait = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
 
     // Fetches run one at a time and are retried twice a second, so each cause is logged only once.
@@ -34,6 +37,12 @@ internal sealed class BlockFetcher(ClientQueries queries, BankLog log)
 
     private async Task<IReadOnlyList<Block>> ReadAsync(BankOutput.Fetch fetch, CancellationToken cancel)
     {
+        // A few failures end the recovery from a client, so they must not be spent while it is still dialing.
+        for (int waits = 0; waits < MaxWaits && !queries.Reaches(fetch.Key); waits++)
+        {
+            await Task.Delay(LinkWait, cancel);
+        }
+
         ToBank.Answer? answer = queries.Reaches(fetch.Key)
             ? await queries.AskAsync(fetch.Key, id => new FromBank.GetBlocks(id, fetch.From), Timeout, cancel)
             : throw new IOException("it is not connected yet");

@@ -11,7 +11,7 @@ internal sealed class ClientQueries(TimeProvider time)
 {
     private readonly ConcurrentDictionary<PublicKey, Channel> _channels = new();
 
-    /// <summary>Registers the link of a client that understands queries, until the result is disposed.</summary>
+    /// <summary>Registers a client's link, until the result is disposed.</summary>
     public Channel Open(PublicKey key, LinkConnection connection) => _channels[key] = new(this, key, connection);
 
     /// <summary>Whether the holder of a key can be asked.</summary>

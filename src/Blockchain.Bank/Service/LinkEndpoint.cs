@@ -13,6 +13,7 @@ namespace Blockchain.Bank.Service;
 internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, ILogger<LinkEndpoint> logger)
 {
     private readonly MessageCache _cache = new();
+    private string? _lastRefusal;
 
     /// <summary>Where others reach a client. One without TLS listens for its own machine only, and its address would
     /// have them call theirs. A caller of the web listener has no address.</summary>
@@ -68,7 +69,11 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
         catch (Exception fault) when (fault is LinkFaultException or WebSocketException or IOException
             or OperationCanceledException or BankBusyException)
         {
-            LogDown(client, fault.Message);
+            // A caller that is refused dials again several times a second.
+            if (client != 0 || Interlocked.Exchange(ref _lastRefusal, fault.Message) != fault.Message)
+            {
+                LogDown(client, fault.Message);
+            }
         }
     }
 

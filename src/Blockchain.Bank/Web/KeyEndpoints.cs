@@ -39,7 +39,7 @@ internal static class KeyEndpoints
             return Problems.BadRequest(fault.Message + ".");
         }
 
-        // Not 503: after that, a client before 0.6.0 would not start until the bank, which waits for it, is serving.
+        // Not 503, which would leave the outcome unknown.
         if (service.FindKey(key.Account) != key.PublicKey
             && BankStates.WhyKeysAreFrozen(await service.ReadAsync(BankStates.Of, cancel)) is { } reason)
         {

@@ -91,7 +91,7 @@ internal static class MembershipEndpoints
             : BankProblems.Refused(result.Refusal!.Value);
     }
 
-    // A restored bank may call whoever holds what it lost. Of a stranger it calls no address but the stranger's own.
+    // Members dial the address that a join gives, so a stranger can give only its own.
     internal static string OwnAddress(string endpoint, IPAddress? caller) =>
         Uri.TryCreate(endpoint, UriKind.Absolute, out Uri? named) && caller is not null
             ? new UriBuilder(named.Scheme, Callers.Plain(caller).ToString(), named.Port).Uri
@@ -103,7 +103,8 @@ internal static class MembershipEndpoints
     {
         if (ProgramVersion.Current.FindMismatch(request.Version) is { } remedy)
         {
-            return BankProblems.Refused(JoinRefusal.UpgradeRequired, $"{remedy}. No account or transfer is lost.");
+            string side = request.Version.Protocol < ProgramVersion.Current.Protocol ? "this client's" : "the bank's";
+            return BankProblems.Refused(JoinRefusal.UpgradeRequired, $"{side} {remedy}. Nothing is lost.");
         }
 
         if (body.Ledger != service.LedgerId.ToString())

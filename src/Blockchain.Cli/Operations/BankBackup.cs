@@ -148,8 +148,7 @@ internal static class BankBackup
         }
 
         return await RunningBank.CallAsync(
-            bank, DownloadAsync,
-            "Stop a bank older than 0.4.0 first. For a ledger in PostgreSQL, name the database with --store.");
+            bank, DownloadAsync, "For a ledger in PostgreSQL, name the database with --store.");
 
         // Blocks never change, so reading up to a checkpoint page by page gives a consistent snapshot.
         async Task<bool> DownloadAsync(IBankAdmin admin, Uri address)

@@ -14,7 +14,7 @@ internal static class RunningBank
     public static async Task<T> CallAsync<T>(
         LedgerFolder folder, Func<IBankAdmin, Uri, Task<T>> call, string remedy, TimeSpan? timeout = null)
     {
-        string message = $"no bank of version 0.4.0 or later is active in {folder.Path}. {remedy}";
+        string message = $"no bank is active in {folder.Path}. {remedy}";
         Uri address = AdminCredential.Find(folder) ?? throw new CliException(ExitCode.Unreachable, message);
         using HttpClient http = Rest.Connect(address, self: null);
         http.Timeout = timeout ?? http.Timeout;

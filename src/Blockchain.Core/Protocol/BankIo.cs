@@ -144,7 +144,7 @@ public abstract record BankOutput
     /// <see cref="BankInput.Fetched"/> or <see cref="BankInput.FetchFailed"/>.</summary>
     /// <param name="Key">Key of the client: nobody else is asked.</param>
     /// <param name="From">Index of the first block.</param>
-    public sealed record Fetch(string Endpoint, PublicKey Key, long From) : BankOutput;
+    public sealed record Fetch(PublicKey Key, long From) : BankOutput;
 
     /// <summary>Close the link of a client.</summary>
     public sealed record Disconnect(int Client) : BankOutput;

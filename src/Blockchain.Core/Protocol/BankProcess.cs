@@ -21,7 +21,6 @@ public sealed class BankProcess
     private readonly JoinQueue _joins;
     private readonly Reconciliation _reconciliation;
     private readonly WriteGate _gate;
-    private readonly SuspensionRules _suspensions;
     private readonly BookingClock _clock;
     private readonly ClockWarnings _clockWarnings;
     private readonly ViewPublisher _views;
@@ -47,8 +46,8 @@ public sealed class BankProcess
         _gate = _reconciliation.Gate;
         _clock = new BookingClock(state.Ledger, _roster.IsConnected);
         _clockWarnings = new ClockWarnings(_clock, state.Ledger);
-        _suspensions = new SuspensionRules(state.Ledger, _gate);
-        BankLedger writer = new(state.Ledger, _log.Read, rules) { Veto = _suspensions.Check };
+        SuspensionRules suspensions = new(state.Ledger, _gate);
+        BankLedger writer = new(state.Ledger, _log.Read, rules) { Veto = suspensions.Check };
         JoinCoalescer coalescer = new();
         _views = new ViewPublisher(_context, _roster, _log, coalescer);
         _followers = new FollowerFeed(_context, _roster, _log, _views);
@@ -60,9 +59,9 @@ public sealed class BankProcess
             _context, _roster, _joins, joinRules, _gate, _log, writer, _clock, _views, _line, arrivals);
         _reception = new Reception(
             _context, _roster, _joins, joinRules, _reconciliation, _log, _clock, coalescer, _views, _membership,
-            _followers, _line, _suspensions);
+            _followers, _line, suspensions);
         _sequencer = new Sequencer(
-            _context, _roster, _gate, _log, writer, _clock, _membership, _line, _suspensions, rules);
+            _context, _roster, _gate, _log, writer, _clock, _membership, _line, suspensions, rules);
         _challenges = new ChallengeRelay(_context, _roster, _gate);
     }
 

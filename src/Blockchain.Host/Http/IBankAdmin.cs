@@ -225,8 +225,8 @@ public sealed record AccountStatusDto(
     /// <summary>Whether it is claimed, but the treasurer can replace its key through its guardians.</summary>
     public bool RecoverableByTreasurer { get; init; }
 
-    /// <summary>Accounts that can each replace its key alone, by first taking over its guardians; at most 16. Null from
-    /// a bank before 0.6.0.</summary>
+    /// <summary>Accounts that can each replace its key alone, by first taking over its guardians; at most 16.
+    /// </summary>
     public string[]? RecoverableBy { get; init; }
 
     /// <summary>The members that its client says it ignores; omitted for none.</summary>

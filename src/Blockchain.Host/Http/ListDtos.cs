@@ -9,7 +9,7 @@ namespace Blockchain.Host.Http;
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record ImportBody(byte[] File, bool DryRun = false, bool Confirm = false)
 {
-    /// <summary>What the columns mean; null if the headings say so. A bank before 0.6.0 refuses it.</summary>
+    /// <summary>What the columns mean; null if the headings say so.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ListOptions? Options { get; init; }
 }
@@ -44,7 +44,7 @@ public sealed record ImportRowDto(
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record DepositListBody(byte[] File, string? Date = null, bool AllowSimilar = false)
 {
-    /// <summary>What the columns mean; null if the headings say so. A bank before 0.6.0 refuses it.</summary>
+    /// <summary>What the columns mean; null if the headings say so.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ListOptions? Options { get; init; }
 
@@ -56,8 +56,7 @@ public sealed record DepositListBody(byte[] File, string? Date = null, bool Allo
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int[]? Accepted { get; init; }
 
-    /// <summary>What all balances must add up to afterward; omitted for no check. A bank before 0.9.0 refuses it.
-    /// </summary>
+    /// <summary>What all balances must add up to afterward; omitted for no check.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ExpectTotal { get; init; }
 

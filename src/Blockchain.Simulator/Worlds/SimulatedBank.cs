@@ -457,7 +457,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
                 Sign(sign);
                 break;
             case BankOutput.Fetch fetch:
-                Fetch(fetch.Endpoint, fetch.Key, fetch.From);
+                Fetch(fetch.Key, fetch.From);
                 break;
             case BankOutput.Disconnect disconnect:
                 Disconnect(disconnect.Client);
@@ -531,13 +531,12 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         AfterInThisLife(world.Random.Between(0, 5), () => Step(new BankInput.CheckpointSigned(checkpoint)));
     }
 
-    private void Fetch(string endpoint, PublicKey key, long from)
+    private void Fetch(PublicKey key, long from)
     {
         int life = Life;
         SimulatedClient? client = world.Clients.FirstOrDefault(
-            one => one.Key == key && (_links.ContainsKey(one.Id) || Process!.MayRecoverFrom(key)))
-            ?? world.FindEndpoint(endpoint);
-        if (client?.Key != key)
+            one => one.Key == key && (_links.ContainsKey(one.Id) || Process!.MayRecoverFrom(key)));
+        if (client is null)
         {
             AfterInThisLife(1, () => Step(new BankInput.FetchFailed()));
             return;

@@ -22,7 +22,7 @@ internal sealed class LectureService(LectureOptions options, StepCollector steps
 
     public Lecture Lecture => _lecture;
 
-    /// <summary>Whether the bank has accepted a plan. One from before 0.7.0 never does.</summary>
+    /// <summary>Whether the bank has accepted a plan.</summary>
     public bool IsSupported { get; private set; }
 
     public LectureDto Describe() => _lecture.Describe(canRestart: options.Own is not null);

@@ -85,7 +85,7 @@ public sealed class StrangerTests : IAsyncLifetime
     [InlineData("http://192.0.2.1:8100", "http://198.51.100.7:8100")]
     [InlineData("https://inside.example:22", "https://198.51.100.7:22")]
     [InlineData("nonsense", "")]
-    public void Of_a_stranger_the_bank_calls_no_address_but_the_one_it_comes_from(string named, string called) =>
+    public void A_stranger_can_give_no_address_but_the_one_it_comes_from(string named, string called) =>
         MembershipEndpoints.OwnAddress(named, IPAddress.Parse("::ffff:198.51.100.7")).Should().Be(called);
 
     private async Task<string?> RefusalAsync(JoinBody body)

@@ -52,7 +52,7 @@ public sealed class BookkeepingRecoveryTests
         {
             InsistsOn = _ => true,
         };
-        recovery.Offer(1, default, "", from + 1, null);
+        recovery.Offer(1, default, from + 1, null);
 
         foreach ((long clock, int recovered) in new[] { (0L, 0), (_books.Bank.UnixMs, 1) })
         {
@@ -81,7 +81,7 @@ public sealed class BookkeepingRecoveryTests
         long from = _books.State.Count;
         RecoveredGroups groups = new(_books.State, new EcdsaP256()) { AcceptsViews = true };
         LedgerRecovery recovery = new(_books.State, groups, _ => { }, (_, _, _) => { }) { UnixMs = 5_000 };
-        recovery.Offer(1, default, "", from + blocks.Length, null);
+        recovery.Offer(1, default, from + blocks.Length, null);
         recovery.TryStart(haveClientsReported: true);
         recovery.Receive(new BankInput.Fetched(from - 1, [_books.Blocks[^1], .. blocks]), 0);
         recovery.Receive(new BankInput.Fetched(from + blocks.Length, []), 0);

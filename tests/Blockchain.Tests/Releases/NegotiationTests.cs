@@ -47,11 +47,11 @@ public sealed class NegotiationTests
         ApiException old = await RefusalAsync(body with { Version = null, VersionSignature = null });
 
         (old.Status, old.Type).Should().Be((409, ProblemTypes.Of(JoinRefusal.UpgradeRequired)));
-        old.Detail.Should().StartWith($"version 0.3 is too old for {ProgramVersion.Current.Release}.");
+        old.Detail.Should().StartWith($"this client's version 0.3 is too old for {ProgramVersion.Current.Release}.");
         (await RefusalAsync(body with { Version = "0.10.0; protocol=6; formats=1-4" })).Detail
-            .Should().Match("version 0.10.0 is too old * reload its page*");
+            .Should().Match("*version 0.10.0 is too old * reload its page*");
         (await RefusalAsync(body with { Version = "9; protocol=9; formats=1-9" })).Detail
-            .Should().StartWith($"version {ProgramVersion.Current.Release} is too old for 9.");
+            .Should().StartWith($"the bank's version {ProgramVersion.Current.Release} is too old for 9.");
         (await RefusalAsync(body with { Version = "9; protocol=7; formats=1-9" })).Status.Should().Be(403);
         (await RefusalAsync(body with { VersionSignature = null })).Status.Should().Be(403);
         (await RefusalAsync(body with { Version = "new" })).Status.Should().Be(400);

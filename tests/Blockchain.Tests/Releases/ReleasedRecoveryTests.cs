@@ -40,7 +40,7 @@ public sealed class ReleasedRecoveryTests
         {
             Policy = () => BankPolicy.Default with { Missing = [held] },
         };
-        recovery.Offer(1, default, "", blocks.Count, held.Block);
+        recovery.Offer(1, default, blocks.Count, held.Block);
         recovery.TryStart(haveClientsReported: false);
         while (outputs.TryDequeue(out BankOutput? output))
         {

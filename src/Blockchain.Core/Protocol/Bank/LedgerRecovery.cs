@@ -91,14 +91,14 @@ internal sealed class LedgerRecovery(
     /// <param name="settled">The length of its chain, reported on its link; null for a join, which counts only as far
     /// as its checkpoint.</param>
     /// <param name="checkpoint">Its checkpoint, already verified; null for none.</param>
-    public void Offer(int client, PublicKey key, string endpoint, long? settled, BlockRef? checkpoint)
+    public void Offer(int client, PublicKey key, long? settled, BlockRef? checkpoint)
     {
         long holds = Math.Max(settled ?? 0, checkpoint?.Index + 1 ?? 0);
         RecoverySource? known = _sources.GetValueOrDefault((client, false));
         bool replaces = known is null || holds >= known.Settled || (client == UnknownClient && known.HasFailed);
         if (settled is not null || (holds > ledger.Count && replaces))
         {
-            _sources[(client, false)] = new(client, key, endpoint, checkpoint) { Settled = holds };
+            _sources[(client, false)] = new(client, key, checkpoint) { Settled = holds };
         }
     }
 
@@ -108,7 +108,7 @@ internal sealed class LedgerRecovery(
     {
         if (FindSuccessor(account) is not { } known || (known.Key, known.Checkpoint) != (join.PublicKey, checkpoint))
         {
-            _sources[(account, true)] = new(account, join.PublicKey, join.Endpoint, checkpoint) { Join = join };
+            _sources[(account, true)] = new(account, join.PublicKey, checkpoint) { Join = join };
         }
     }
 
@@ -210,7 +210,7 @@ internal sealed class LedgerRecovery(
     private RecoveryProgress FetchNext(RecoveryAttempt attempt)
     {
         RetryAtMs = long.MaxValue;
-        emit(new BankOutput.Fetch(attempt.Source.Endpoint, attempt.Source.Key, attempt.NextIndex));
+        emit(new BankOutput.Fetch(attempt.Source.Key, attempt.NextIndex));
         return RecoveryProgress.Pending;
     }
 

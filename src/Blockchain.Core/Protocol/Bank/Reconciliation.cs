@@ -91,7 +91,7 @@ internal sealed class Reconciliation
         HeldCheckpoint? held = HeldBy(request);
         if (!TryOfferSuccessor(request))
         {
-            Recovery.Offer(client, request.PublicKey, request.Endpoint, settled: null, held?.Block);
+            Recovery.Offer(client, request.PublicKey, settled: null, held?.Block);
         }
 
         Recover(held);
@@ -107,7 +107,7 @@ internal sealed class Reconciliation
         }
         else if (!Gate.HasServed)
         {
-            Recovery.Offer(client, account?.PublicKey ?? default, hello.Endpoint, hello.Settled, held?.Block);
+            Recovery.Offer(client, account?.PublicKey ?? default, hello.Settled, held?.Block);
             Recover(held);
         }
     }

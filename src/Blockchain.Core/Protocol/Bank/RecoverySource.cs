@@ -5,7 +5,7 @@ using Blockchain.Core.Messages;
 namespace Blockchain.Core.Protocol;
 
 /// <summary>A client that may hold blocks that the ledger lacks.</summary>
-internal sealed record RecoverySource(int Client, PublicKey Key, string Endpoint, BlockRef? Checkpoint)
+internal sealed record RecoverySource(int Client, PublicKey Key, BlockRef? Checkpoint)
 {
     /// <summary>The length of its chain; null until a fetch has found the end.</summary>
     public long? Settled { get; set; }

@@ -72,13 +72,7 @@ internal static class LedgerUpgrade
         }
         catch (ApiException refused) when (refused.Status < 500)
         {
-            // A 0.4.0 bank takes the signature over another format for a wrong one.
-            string? release = format == Block.MandateFormat && refused.Status is 403 or 404 ? "0.5.0"
-                : refused.Status == 404 ? "0.4.0"
-                : null;
-            return new Rejection(RejectionCode.UpgradeRequired, release is null
-                ? refused.Message
-                : $"this operation needs a bank of version {release} or later. It was not submitted.");
+            return new Rejection(RejectionCode.UpgradeRequired, refused.Message);
         }
         catch (Exception error) when (BankCalls.IsExpected(error) && !cancellation.IsCancellationRequested)
         {

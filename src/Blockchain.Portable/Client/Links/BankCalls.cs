@@ -17,6 +17,7 @@ internal sealed class BankCalls : IDisposable
     private readonly BankAddresses _banks;
     private readonly KeyPair _keys;
     private Connection _connection;
+    private int _unchecked;
 
     /// <summary>Calls the bank where it is at the time.</summary>
     public BankCalls(BankAddresses banks, KeyPair keys)
@@ -162,6 +163,14 @@ internal sealed class BankCalls : IDisposable
             JoinBody body = JoinChecksum.AddTo(JoinBody.Signed(ledger, request, _keys.Sign));
             JoinAnswerDto answer = await Bank.JoinAsync(body, cancellationToken).ConfigureAwait(false);
             JoinAccepted accepted = answer.ToAccepted();
+
+            // One answer may have lost its checksum to damage.
+            _unchecked = answer.Checksum is null ? _unchecked + 1 : 0;
+            if (_unchecked > 1)
+            {
+                throw new CliException(ExitCode.Failed, "the bank is older than 0.11.0. Upgrade it.");
+            }
+
             JoinChecksum.Verify(answer);
             return new ClientInput.Joined(accepted);
         }

@@ -79,8 +79,8 @@ internal static class KeyRotation
             + "client joins; take a new backup then.";
     }
 
-    /// <summary>Posts the handover of an unconfirmed key whose join was refused. A bank before 0.6.0 takes it only in
-    /// this way, and a later one says why it does not.</summary>
+    /// <summary>Posts the handover of an unconfirmed key whose join was refused. The answer says why the bank does
+    /// not take it.</summary>
     /// <returns>Whether the bank now has the key.</returns>
     /// <exception cref="CliException">It has refused the rotation.</exception>
     public static async Task<bool> TryRepeatAsync(ClientFolder folder, CancellationToken cancellationToken)

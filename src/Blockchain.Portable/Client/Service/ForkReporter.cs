@@ -14,7 +14,7 @@ internal static class ForkReporter
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Reports the stored chain of a client that has stopped. It sends no blocks unless the checkpoint is
-    /// on another history, and ignores a bank before 0.6.0.</summary>
+    /// on another history.</summary>
     /// <exception cref="HttpRequestException">The bank cannot be reached.</exception>
     /// <exception cref="ApiException">The bank did not take the report.</exception>
     /// <param name="lastAddress">Where the bank last answered; null if that is not known.</param>
@@ -39,7 +39,7 @@ internal static class ForkReporter
             }
             catch (ApiException refused) when (refused.Status is 403 or 404)
             {
-                // An older bank lacks the route, and says so with 403 to a caller that it does not know.
+                // This address takes no report from this client.
                 return;
             }
             catch (Exception fault) when (fault is HttpRequestException or IOException or ApiException

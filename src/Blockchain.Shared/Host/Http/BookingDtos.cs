@@ -19,12 +19,11 @@ public sealed record DepositBody(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Date { get; init; }
 
-    /// <summary>Whether only to check the deposit. A bank before 0.5.0 refuses it, and so books nothing.</summary>
+    /// <summary>Whether only to check the deposit.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool DryRun { get; init; }
 
-    /// <summary>What all balances must add up to afterward; omitted for no check. A bank before 0.9.0 refuses it.
-    /// </summary>
+    /// <summary>What all balances must add up to afterward; omitted for no check.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ExpectTotal { get; init; }
 }
@@ -37,8 +36,7 @@ public sealed record LimitBody(string Account, string Amount, bool Confirm = fal
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record CloseBody(string Account, bool Confirm = false)
 {
-    /// <summary>Whether only to report what closing it would leave unpaid or unguarded. A bank before 0.11.0 refuses
-    /// it, and so closes nothing.</summary>
+    /// <summary>Whether only to report what closing it would leave unpaid or unguarded.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool DryRun { get; init; }
 

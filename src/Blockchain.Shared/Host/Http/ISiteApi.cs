@@ -9,7 +9,6 @@ internal interface ISiteApi : IDisposable
 {
     const string Route = "/page/site";
 
-    /// <summary>Banks of earlier releases answer with 404.</summary>
     [Get(Route)]
     Task<SiteDto> GetSiteAsync(CancellationToken cancellationToken);
 }

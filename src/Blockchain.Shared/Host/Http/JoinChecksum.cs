@@ -22,11 +22,11 @@ internal static class JoinChecksum
         }
     }
 
-    /// <summary>Checks a well-formed answer, if it has a checksum.</summary>
+    /// <summary>Checks a well-formed answer.</summary>
     /// <exception cref="FormatFaultException">It is damaged.</exception>
     public static void Verify(JoinAnswerDto answer)
     {
-        if (answer.Checksum is not null && answer.Checksum != Of(answer))
+        if (answer.Checksum != Of(answer))
         {
             throw new FormatFaultException("the bank's answer was damaged in transit: its checksum does not match");
         }

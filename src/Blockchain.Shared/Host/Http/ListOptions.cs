@@ -15,13 +15,12 @@ public sealed record ListOptions(
     string[]? Columns = null, string[]? Where = null, string[]? Ignore = null, string? KeyPrefix = null,
     bool StrictColumns = false)
 {
-    /// <summary>"positive" or "negative" keeps only such amounts, and negative transfers lose their sign. A bank before
-    /// 0.7.0 refuses it.</summary>
+    /// <summary>"positive" or "negative" keeps only such amounts, and negative transfers lose their sign.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Sign { get; init; }
 
     /// <summary>"dmy", "mdy" or "ymd": the order in the dates of a deposit list, which may then have two-digit years.
-    /// A bank before 0.8.0 refuses it.</summary>
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DateOrder { get; init; }
 

@@ -48,8 +48,8 @@ const CAUSES = {
     "admission-closed": ["The bank is not opening new accounts", "Ask your treasurer for a personal invitation."],
     "uninvited": ["The invitation is no longer valid", "Ask your treasurer for the current one, and start over."],
     "upgrade-required": host.isTab
-        ? ["This page is too old for the bank", "Reload it. If that does not help, tell your treasurer."]
-        : ["This program is too old for the bank", "Install the new version. It keeps your account."],
+        ? ["This page does not fit the bank's version", "Reload it. If that does not help, tell your treasurer."]
+        : ["This program does not fit the bank's version", "Upgrade the older one. Your account is kept."],
     "elsewhere": ["This account is already open",
         `Another ${host.isTab ? "tab" : "window of the program"} is using it.`],
 };
