@@ -5,8 +5,6 @@ using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Bank.Web;
-using Blockchain.Core;
-using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Files;

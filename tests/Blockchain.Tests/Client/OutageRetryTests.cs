@@ -2,7 +2,6 @@ using System.Text;
 using Blockchain.Client;
 using Blockchain.Client.Links;
 using Blockchain.Client.Prompt;
-using Blockchain.Client.Service;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Payments;

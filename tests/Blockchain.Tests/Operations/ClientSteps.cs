@@ -1,7 +1,6 @@
 using System.Text;
 using Blockchain.Client;
 using Blockchain.Client.Application;
-using Blockchain.Client.Prompt;
 using Blockchain.Tests.Client;
 using Blockchain.Tests.Terminal;
 

@@ -3,7 +3,6 @@ using Blockchain.Bank.Admin;
 using Blockchain.Client;
 using Blockchain.Client.Links;
 using Blockchain.Client.Prompt;
-using Blockchain.Core;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;

@@ -1,6 +1,5 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Tests.Network;
 

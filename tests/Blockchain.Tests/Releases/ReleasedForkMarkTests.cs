@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Blockchain.Client;
-using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
 using Blockchain.Host.Http;
 using Blockchain.Tests.Client;

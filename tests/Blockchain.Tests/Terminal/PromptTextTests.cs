@@ -1,12 +1,8 @@
 using Blockchain.Client;
 using Blockchain.Client.Application;
-using Blockchain.Client.Files;
 using Blockchain.Client.Prompt;
-using Blockchain.Client.Service;
-using Blockchain.Core.Bytes;
 using Blockchain.Host.Terminal;
 using Blockchain.Tests.Client;
-using Blockchain.Tests.Network;
 
 namespace Blockchain.Tests.Terminal;
 

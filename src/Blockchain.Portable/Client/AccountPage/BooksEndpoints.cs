@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Blockchain.Client.Api;
 using Blockchain.Client.Application;
 using Blockchain.Client.Links;
-using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;

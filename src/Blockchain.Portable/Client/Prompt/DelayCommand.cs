@@ -1,6 +1,5 @@
 using Blockchain.Client.Application;
 using Blockchain.Client.Links;
-using Blockchain.Client.Service;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
