@@ -55,7 +55,8 @@ public sealed class HandshakeTests : IDisposable
         await using LinkPair pair = await LinkPair.OpenAsync();
         Task<int> accepting = AcceptAsync(pair);
 
-        Func<Task> connecting = () => TestHandshake.ConnectAsync(pair.Caller, Ledger, 2, _two, 1, _two.PublicKey, default);
+        Func<Task> connecting = () =>
+            TestHandshake.ConnectAsync(pair.Caller, Ledger, 2, _two, 1, _two.PublicKey, default);
 
         await connecting.Should().ThrowAsync<LinkFaultException>()
             .WithMessage("the other side does not hold the key of 1");

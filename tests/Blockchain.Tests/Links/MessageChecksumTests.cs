@@ -66,7 +66,8 @@ public sealed class MessageChecksumTests
         await sender.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, default);
         List<byte[]> received = [];
 
-        await new LinkConnection(receiver, hasChecksums: true).RunAsync(frame => received.Add(frame.ToArray()), default);
+        await new LinkConnection(receiver, hasChecksums: true)
+            .RunAsync(frame => received.Add(frame.ToArray()), default);
 
         received.Select(Convert.ToBase64String).Should().Equal(messages.Select(Convert.ToBase64String));
     }

@@ -20,13 +20,10 @@ public sealed class RecordPagingTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [InlineData("xabc", false)]
-    [InlineData("xabc", true)]
-    [InlineData("xbc", false)]
-    [InlineData("xbc", true)]
-    [InlineData("x", false)]
-    [InlineData("x", true)]
-    public async Task A_reorganization_between_pages_yields_the_new_branch(string winner, bool isOldNode)
+    [InlineData("xabc")]
+    [InlineData("xbc")]
+    [InlineData("x")]
+    public async Task A_reorganization_between_pages_yields_the_new_branch(string winner)
     {
         await using HostedNode node = await HostedNode.StartAsync(1, _folder.Path);
         using HostilePeer peer = await HostilePeer.ConnectAsync(node);
@@ -42,17 +39,15 @@ public sealed class RecordPagingTests : IDisposable
                 await node.UntilHeightAsync(2);
             }
 
-            return await GetPageAsync(node, from, isOldNode);
+            return await node.Api.GetRecordsAsync(from, 2, default);
         });
 
         Letters(records!).Should().Be(winner);
         Letters(await RecordListing.ReadAsync(node.Api, default)).Should().Be(winner);
     }
 
-    [Theory]
-    [InlineData(false, 1)]
-    [InlineData(true, 2)]
-    public async Task A_growing_chain_causes_no_restart(bool isOldNode, int passes)
+    [Fact]
+    public async Task A_growing_chain_causes_no_restart()
     {
         await using HostedNode node = await HostedNode.StartAsync(1, _folder.Path);
         await MineAsync(node, "abc");
@@ -62,11 +57,11 @@ public sealed class RecordPagingTests : IDisposable
         {
             await MineAsync(node, $"{(char)('d' + offsets.Count)}");
             offsets.Add(from);
-            return await GetPageAsync(node, from, isOldNode);
+            return await node.Api.GetRecordsAsync(from, 2, default);
         });
 
         Letters(records!).Should().Be("abcdef");
-        offsets.Count(from => from == 0).Should().Be(passes);
+        offsets.Count(from => from == 0).Should().Be(1);
     }
 
     [Fact]
@@ -86,11 +81,10 @@ public sealed class RecordPagingTests : IDisposable
         (await RecordPager.ReadAsync(_ => Task.FromResult(new RecordPage([], 1) { LastBlock = "a" })))
             .Should().BeNull();
 
-    private static async Task<RecordPage> GetPageAsync(HostedNode node, int from, bool isOldNode)
-    {
-        RecordPage page = await node.Api.GetRecordsAsync(from, 2, default);
-        return isOldNode ? new RecordPage(page.Records, page.Next) : page;
-    }
+    [Fact]
+    public Task A_node_that_does_not_link_its_pages_is_refused() => FluentActions
+        .Awaiting(() => RecordPager.ReadAsync(_ => Task.FromResult(new RecordPage([], 1))))
+        .Should().ThrowAsync<HttpRequestException>().WithMessage("*Upgrade it");
 
     private static async Task MineAsync(HostedNode node, string letters)
     {
