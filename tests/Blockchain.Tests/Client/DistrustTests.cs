@@ -1,3 +1,5 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
 using Blockchain.Client;
 using Blockchain.Client.Application;
 using Blockchain.Client.Files;
@@ -5,6 +7,7 @@ using Blockchain.Client.Links;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Blockchain.IntegrationTests.Support;
 
@@ -206,9 +209,14 @@ public sealed class DistrustTests
         (await network.ClientAsync(options)).Session.Witnesses!.Confirmed.Should().Be(copy.Confirmed);
     }
 
-    // A dishonest bank leaves out the checksum, which would make its lie look like damage.
-    private static string AssignAccount(string text, int account) => text
-        .Replace("\"id\":2,\"ledger\"", $"\"id\":{account},\"ledger\"").Replace("\"checksum\"", "\"withheld\"");
+    // With the old checksum, the lie would look like damage.
+    private static string AssignAccount(string text, int account) =>
+        Regex.Replace(text, """\{.*"id":2,"ledger".*\}""", json =>
+        {
+            JoinAnswerDto answer = JsonSerializer.Deserialize(json.Value, WireJson.Default.JoinAnswerDto)!;
+            return json.Value.Replace("\"id\":2,\"ledger\"", $"\"id\":{account},\"ledger\"")
+                .Replace(answer.Checksum!, JoinChecksum.AddTo(answer with { Id = account }).Checksum);
+        });
 
     private static async Task<string> VerdictOfAsync(ClientHost client)
     {
