@@ -55,8 +55,8 @@ const home = () => link("#/", "Back to overview");
 /** @param {Draft} draft @param {Payment} payment @param {boolean} isEarlier */
 function finished(draft, payment, isEarlier) {
     const unconfirmed = caveat(payment);
-    const verb = draft.route === "/withdrawals" ? "withdrawn" : draft.title === "correction" ? "given back"
-        : isPayment(draft) ? "paid" : "done";
+    const verb = !isPayment(draft) ? "done"
+        : draft.route === "/withdrawals" ? "withdrawn" : draft.title === "correction" ? "given back" : "paid";
     if (payment.status !== "SUCCESS") {
         const cause = { CANCELLED: "It was canceled.", LOST }[payment.status] ?? sentence(reason(payment.reason));
         return page(`Not ${verb}`, note("bad", cause, " No money has moved."),
