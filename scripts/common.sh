@@ -17,9 +17,9 @@ fail() {
 
 need_sdk() {
     command -v dotnet >/dev/null 2>&1 ||
-        fail "the .NET 10 SDK is missing: there is no 'dotnet' on the PATH. Get it from https://dotnet.microsoft.com/download/dotnet/10.0"
-    dotnet --list-sdks 2>/dev/null | grep -q '^10\.' ||
-        fail "the .NET 10 SDK is missing: 'dotnet --list-sdks' shows no version 10. Get it from https://dotnet.microsoft.com/download/dotnet/10.0"
+        fail "the .NET 11 SDK is missing: there is no 'dotnet' on the PATH. Get it from https://dotnet.microsoft.com/download/dotnet/11.0"
+    dotnet --list-sdks 2>/dev/null | grep -q '^11\.' ||
+        fail "the .NET 11 SDK is missing: 'dotnet --list-sdks' shows no version 11. Get it from https://dotnet.microsoft.com/download/dotnet/11.0"
 }
 
 # One build at a time in this checkout: two terminals may start at once. A lock whose holder is gone is taken over.
@@ -93,7 +93,7 @@ need_browser() {
     export BLOCKCHAIN_BROWSER_FILES="$browser"
     browser_sources=$(checksums src/Blockchain.Browser src/Blockchain.Portable src/Blockchain.Shared \
         src/Blockchain.Core src/Blockchain.Payments src/Blockchain.Web/wwwroot src/Directory.Build.props \
-        scripts/common.sh scripts/Bundler.cs src/Blockchain.Cli/Notices.targets \
+        src/Directory.Build.targets scripts/common.sh scripts/Bundler.cs src/Blockchain.Cli/Notices.targets \
         src/Blockchain.Cli/THIRD-PARTY-NOTICES.txt)
     ! is_browser_built || return 0
     need_sdk

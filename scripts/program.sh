@@ -16,7 +16,8 @@ is_current() {
     [ -f "$1/blockchain.dll" ] && [ -f "$1/name" ] &&
         [ -z "$(find "$root/src" "$root"/Directory.*.props "$root/global.json" \
             \( -name bin -o -name obj -o -name Blockchain.Browser \) -prune -o \
-            -type f \( -path '*/wwwroot/*' -o -name '*.cs*' -o -name '*.props' -o -name '*.json' -o -name '*.txt' \) \
+            -type f \( -path '*/wwwroot/*' -o -name '*.cs*' -o -name '*.props' -o -name '*.targets' \
+            -o -name '*.json' -o -name '*.txt' \) \
             -newer "$1/name" -print)" ]
 }
 
@@ -24,7 +25,7 @@ is_current() {
 build_plain() {
     build "$root/src/Blockchain.Cli" -p:RunAnalyzers=false
     # The other subfolders hold builds for single platforms.
-    (cd "$root/src/Blockchain.Cli/bin/Release/net10.0" && cp -R ./*.* runtimes "$1")
+    (cd "$root/src/Blockchain.Cli/bin/Release/net11.0" && cp -R ./*.* runtimes "$1")
 }
 
 # Falls back to a plain build where the ReadyToRun compiler cannot be restored or run.

@@ -69,7 +69,6 @@ public sealed partial class PostgresAddress
                 "Search Path must be one schema name of lower-case letters, digits and '_'",
             { TargetSessionAttributes: "standby" or "prefer-standby" or "read-only" } =>
                 "a ledger is always read on the primary. Set the target session attributes to primary, or omit them",
-            { Multiplexing: true } => "Multiplexing is not supported, because the bank needs a session of its own",
             _ => null,
         };
         if (wrong is not null)

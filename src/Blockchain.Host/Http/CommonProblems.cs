@@ -1,4 +1,4 @@
-using System.Text.Json;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.AspNetCore.WebUtilities;
@@ -13,6 +13,8 @@ namespace Blockchain.Host.Http;
 /// route, and the fields that problems have besides the standard ones.</summary>
 internal sealed class CommonProblems : IOpenApiDocumentTransformer
 {
+    private const string TraceId = "traceId";
+
     private static readonly int[] OfAnyRoute = [400, 403, 421, 429, 500, 503];
     private static readonly int[] OfRouteWithBody = [.. OfAnyRoute, 413, 415];
 
@@ -23,7 +25,7 @@ internal sealed class CommonProblems : IOpenApiDocumentTransformer
         (WriteOutcomes.Field, JsonSchemaType.String, "What became of a write: not-applied, unknown or applied."),
         ("localCopy", JsonSchemaType.Boolean, "True if the answer comes from a chain that may be behind the bank's."),
         ("incomplete", JsonSchemaType.Boolean, "True if that chain is only partly downloaded."),
-        ("traceId", JsonSchemaType.String, "Identifies the request."),
+        (TraceId, JsonSchemaType.String, "Identifies the request."),
     ];
 
     /// <summary>Declares that an operation can return a problem with this status.</summary>
@@ -32,10 +34,19 @@ internal sealed class CommonProblems : IOpenApiDocumentTransformer
         operation.Responses!.TryAdd($"{status}", new OpenApiResponse
         {
             Description = ReasonPhrases.GetReasonPhrase(status),
-            Content = new Dictionary<string, OpenApiMediaType>(),
+            Content = new Dictionary<string, IOpenApiMediaType>(),
         });
         operation.Responses[$"{status}"].Content!["application/problem+json"] =
-            new() { Schema = new OpenApiSchemaReference(nameof(ProblemDetails), document) };
+            new OpenApiMediaType { Schema = new OpenApiSchemaReference(nameof(ProblemDetails), document) };
+    }
+
+    /// <summary>Applies the server's naming policy to the field that the framework adds.</summary>
+    public static void NameTraceId(ProblemDetailsContext context)
+    {
+        if (context.ProblemDetails.Extensions.Remove(TraceId, out object? id))
+        {
+            context.ProblemDetails.Extensions[FieldName(context.HttpContext.RequestServices, TraceId)] = id;
+        }
     }
 
     /// <inheritdoc/>
@@ -48,14 +59,17 @@ internal sealed class CommonProblems : IOpenApiDocumentTransformer
             Array.ForEach(statuses, status => Declare(operation, status, document));
         }
 
-        JsonNamingPolicy? naming = context.ApplicationServices
-            .GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions.PropertyNamingPolicy;
         foreach ((string name, JsonSchemaType type, string description) in Fields)
         {
-            document.Components!.Schemas![nameof(ProblemDetails)].Properties![naming?.ConvertName(name) ?? name] =
+            string field = FieldName(context.ApplicationServices, name);
+            document.Components!.Schemas![nameof(ProblemDetails)].Properties![field] =
                 new OpenApiSchema { Type = type, Description = description };
         }
 
         return Task.CompletedTask;
     }
+
+    private static string FieldName(IServiceProvider services, string name) => services
+        .GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions.PropertyNamingPolicy?.ConvertName(name)
+        ?? name;
 }

@@ -26,9 +26,10 @@ internal sealed class MonitoringRoutes : IOpenApiDocumentTransformer
             operation.Responses[$"{status}"] = new OpenApiResponse
             {
                 Description = ReasonPhrases.GetReasonPhrase(status),
-                Content = new Dictionary<string, OpenApiMediaType>
+                Content = new Dictionary<string, IOpenApiMediaType>
                 {
-                    ["text/plain"] = new() { Schema = new OpenApiSchema { Type = JsonSchemaType.String } },
+                    ["text/plain"] =
+                        new OpenApiMediaType { Schema = new OpenApiSchema { Type = JsonSchemaType.String } },
                 },
             };
         }

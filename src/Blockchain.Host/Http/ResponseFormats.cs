@@ -22,8 +22,10 @@ public static class ResponseFormats
         this RouteHandlerBuilder route, string mediaType, string? format = null) =>
         route.AddOpenApiOperationTransformer((operation, _, _) =>
         {
-            operation.Responses!["200"].Content![mediaType] =
-                new() { Schema = new OpenApiSchema { Type = JsonSchemaType.String, Format = format } };
+            operation.Responses!["200"].Content![mediaType] = new OpenApiMediaType
+            {
+                Schema = new OpenApiSchema { Type = JsonSchemaType.String, Format = format },
+            };
             return Task.CompletedTask;
         });
 }

@@ -1,6 +1,4 @@
-using System.Globalization;
 using CsvHelper;
-using CsvHelper.Configuration;
 
 namespace Blockchain.Lab.Exams;
 
@@ -8,14 +6,18 @@ namespace Blockchain.Lab.Exams;
 internal sealed class SheetWriter(TextWriter writer) : IDisposable
 {
     // Students control names and error text, which a spreadsheet must not evaluate.
-    private readonly CsvWriter _csv = new(
-        writer, new CsvConfiguration(CultureInfo.InvariantCulture) { InjectionOptions = InjectionOptions.Escape });
+    private readonly CsvWriter _csv = CsvWriter.Create(writer, new CsvWriterOptions
+    {
+        Injection = CsvInjection.Escape,
+        Quoting = CsvQuoting.WhenNeededOrWhitespace,
+        ValidateFieldCount = false,
+    });
 
     /// <summary>Writes and flushes a row.</summary>
     public void WriteRow(string[] fields)
     {
         Array.ForEach(fields, field => _csv.WriteField(field));
-        _csv.NextRecord();
+        _csv.EndRecord();
         _csv.Flush();
     }
 

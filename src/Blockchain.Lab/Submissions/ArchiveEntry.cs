@@ -7,12 +7,6 @@ namespace Blockchain.Lab.Submissions;
 /// <param name="File">Its content; null for a folder.</param>
 internal sealed record ArchiveEntry(string Name, ZipArchiveEntry? File = null) : Entry(Name)
 {
-    private static readonly uint[] CrcTable =
-    [
-        .. Enumerable.Range(0, 256).Select(value => Enumerable.Range(0, 8)
-            .Aggregate((uint)value, (crc, _) => (crc >> 1) ^ ((crc & 1) * 0xEDB88320))),
-    ];
-
     /// <summary>A folder's entries by name; null for a file.</summary>
     public SortedDictionary<string, ArchiveEntry>? Named { get; } = File is null ? new(StringComparer.Ordinal) : null;
 
@@ -58,25 +52,30 @@ internal sealed record ArchiveEntry(string Name, ZipArchiveEntry? File = null) :
     /// <exception cref="InvalidDataException">The content does not match the header.</exception>
     public void CopyTo(Stream target)
     {
-        (long left, uint crc) = (File!.Length, uint.MaxValue);
+        long left = File!.Length;
         byte[] buffer = new byte[16_384];
+        InvalidDataException? fault = null;
         lock (File.Archive) // Students are unpacked in parallel, but an archive has one file position.
         {
             using Stream source = File.Open();
-            while (source.Read(buffer) is > 0 and var count && (left -= count) >= 0)
+            try
             {
-                target.Write(buffer, 0, count);
-                foreach (byte value in buffer.AsSpan(0, count))
+                while (source.Read(buffer) is > 0 and var count && (left -= count) >= 0)
                 {
-                    crc = CrcTable[(byte)(crc ^ value)] ^ (crc >> 8);
+                    target.Write(buffer, 0, count);
                 }
+            }
+            catch (InvalidDataException unreadable)
+            {
+                fault = unreadable;
             }
         }
 
-        // ZipArchive stops at the declared size and does not verify the checksum.
-        if (left != 0 || ~crc != File.Crc32)
+        // ZipArchive verifies the checksum only if the content reaches the declared size, and does not name the file.
+        if (left != 0 || fault is not null)
         {
-            throw new InvalidDataException($"{Name} is damaged: it does not match its declared size and checksum.");
+            throw new InvalidDataException(
+                $"{Name} is damaged: it does not match its declared size and checksum.", fault);
         }
     }
 }

@@ -1,6 +1,6 @@
-using System.Globalization;
+using System.Text;
+using Blockchain.Core.Bytes;
 using CsvHelper;
-using CsvHelper.Configuration;
 
 namespace Blockchain.Host.Csv;
 
@@ -54,22 +54,27 @@ internal static class CsvRecords
     // parsed again, which is why there is a limit.
     private static IEnumerable<CsvRecord> Parse(string text, char delimiter)
     {
-        BoundedReader? reader = new(text, start: 0, line: 1);
-        for (int strays = 0; reader is { } current; strays++)
+        ReadOnlyMemory<byte> rest = Encoding.UTF8.GetBytes(text);
+        for (int strays = 0, line = 1; !rest.IsEmpty; strays++)
         {
-            reader = null;
-            foreach (CsvRecord record in Parse(current, delimiter))
+            ReadOnlyMemory<byte> part = rest;
+            rest = default;
+            foreach ((CsvRecord record, int start) in Parse(part, line, delimiter))
             {
-                int length = record.HasBadQuote ? record.Raw.AsSpan().TrimEnd().IndexOf('\n') + 1 : 0;
-                if (length > 0 && strays < MaxStrayQuotes && (current.IsCut || HoldsRows(record.Raw, delimiter)))
+                bool isTooLong = record.Raw.Length > MaxRecordLength;
+                if (record.HasBadQuote && record.Raw.AsSpan().TrimEnd().IndexOf('\n') is >= 0 and < MaxRecordLength
+                    && strays < MaxStrayQuotes && (isTooLong || HoldsRows(record.Raw, delimiter)))
                 {
-                    reader = new(text, current.Consumed + length, record.Line + 1);
-                    BoundedReader first = new(record.Raw[..length], start: 0, record.Line);
-                    yield return Parse(first, delimiter).First() with { HasBadQuote = true };
+                    int end = start + part.Span[start..].IndexOf((byte)'\n') + 1;
+                    (rest, line) = (part[end..], record.Line + 1);
+                    yield return Parse(part[start..end], record.Line, delimiter).First().Record with
+                    {
+                        HasBadQuote = true,
+                    };
                     break;
                 }
 
-                yield return !current.IsCut ? record : throw new InvalidDataException(
+                yield return !isTooLong ? record : throw new InvalidDataException(
                     $"line {record.Line} has an unclosed quote or is longer than {MaxRecordLength:N0} characters.");
             }
         }
@@ -79,55 +84,38 @@ internal static class CsvRecords
     private static bool HoldsRows(string raw, char delimiter) => raw.Count('"') % 2 == 1
         || (raw.Split('\n') is var lines && lines.Skip(1).Max(e => e.Count(delimiter)) >= lines[0].Count(delimiter));
 
-    private static IEnumerable<CsvRecord> Parse(BoundedReader reader, char delimiter)
+    // A record that is too long has no cells, and only the beginning of its text.
+    private static IEnumerable<(CsvRecord Record, int Start)> Parse(ReadOnlyMemory<byte> text, int line, char delimiter)
     {
         bool hasBadQuote = false;
-        using CsvParser parser = new(reader, new CsvConfiguration(CultureInfo.InvariantCulture)
+        using CsvReader reader = CsvReader.Create(text, new CsvReaderOptions
         {
-            Delimiter = delimiter.ToString(),
-            TrimOptions = TrimOptions.Trim,
-            IgnoreBlankLines = false,
-            BadDataFound = _ => hasBadQuote = true,
+            Separator = delimiter,
+            DetectSeparatorHint = false,
+            HasHeader = false,
+            SkipEmptyLines = false,
+            TrimWhitespace = true,
+            WhitespaceCharacters = " ",
+            OnMalformedRecord = _ => hasBadQuote = true,
         });
-        while (parser.Read())
+        // The reader skips a byte order mark, and leaves the line break out of a record's text.
+        int start = text.Span.StartsWith(Encoding.UTF8.Preamble) ? Encoding.UTF8.Preamble.Length : 0;
+        while (reader.Read())
         {
-            (string[] cells, string raw) = (parser.Record ?? [], parser.RawRecord);
+            Invariant.Holds(text.Span[start..].StartsWith(reader.RawRecord), "the reader skips no line");
+            int length = reader.RawRecord.Length;
+            length += text.Span[(start + length)..] switch { [] => 0, [(byte)'\r', (byte)'\n', ..] => 2, _ => 1 };
+            string raw = Encoding.UTF8.GetString(text.Span.Slice(start, Math.Min(length, 4 * MaxRecordLength)));
+            string[] cells = raw.Length > MaxRecordLength
+                ? []
+                : [.. Enumerable.Range(0, reader.FieldCount).Select(reader.GetString)];
             hasBadQuote |= raw.AsSpan().Count('"') % 2 == 1;
-            if (hasBadQuote || reader.IsCut || !cells.All(string.IsNullOrWhiteSpace))
+            if (hasBadQuote || cells is [] || !cells.All(string.IsNullOrWhiteSpace))
             {
-                yield return new CsvRecord(reader.Line, cells, raw, hasBadQuote);
+                yield return (new CsvRecord(line, cells, raw, hasBadQuote), start);
             }
 
-            hasBadQuote = false;
-            reader.Consume(raw);
-        }
-    }
-
-    // The parser buffers a whole record, with several words of memory for each delimiter in it.
-    private sealed class BoundedReader(string text, int start, int line) : TextReader
-    {
-        private int _buffered;
-
-        public int Consumed { get; private set; } = start;
-
-        public int Line { get; private set; } = line;
-
-        /// <summary>Whether it has ended in a record that is too long.</summary>
-        public bool IsCut { get; private set; }
-
-        public void Consume(string record)
-        {
-            (Consumed, _buffered) = (Consumed + record.Length, _buffered - record.Length);
-            Line += record.AsSpan().Count('\n');
-        }
-
-        public override int Read(char[] buffer, int index, int count)
-        {
-            IsCut |= _buffered > MaxRecordLength;
-            int read = IsCut ? 0 : Math.Min(count, text.Length - Consumed - _buffered);
-            text.CopyTo(Consumed + _buffered, buffer, index, read);
-            _buffered += read;
-            return read;
+            (hasBadQuote, start, line) = (false, start + length, line + raw.AsSpan().Count('\n'));
         }
     }
 }

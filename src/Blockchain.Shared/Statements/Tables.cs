@@ -1,8 +1,6 @@
-using System.Globalization;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Terminal;
 using CsvHelper;
-using CsvHelper.Configuration;
 
 namespace Blockchain.Host.Statements;
 
@@ -28,7 +26,8 @@ internal static class Tables
     /// <param name="rows">Each is cut or padded to the number of headings.</param>
     public static void WriteCsv(TextWriter writer, string[] headings, string[] freeText, IEnumerable<string?[]> rows)
     {
-        using CsvWriter csv = new(writer, new CsvConfiguration(CultureInfo.InvariantCulture) { NewLine = "\n" }, true);
+        CsvWriterOptions options = new() { NewLine = "\n", Quoting = CsvQuoting.WhenNeededOrWhitespace };
+        using CsvWriter csv = CsvWriter.Create(writer, options, leaveOpen: true);
         foreach (string?[] row in rows.Prepend(headings))
         {
             foreach ((int column, string heading) in headings.Index())
@@ -37,7 +36,7 @@ internal static class Tables
                 csv.WriteField(freeText.Contains(heading) ? AsText(cell) : cell);
             }
 
-            csv.NextRecord();
+            csv.EndRecord();
         }
     }
 

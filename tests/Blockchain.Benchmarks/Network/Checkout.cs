@@ -11,7 +11,7 @@ internal sealed class Checkout
     /// <summary>The version of <see cref="Release"/>.</summary>
     public const string ReleaseVersion = "0.11.0";
 
-    private static readonly string Output = Path.Combine("bin", "Release", "net10.0");
+    private static readonly string Output = Path.Combine("bin", "Release", "net11.0");
     private readonly string[] _program;
     private readonly string[] _load;
 

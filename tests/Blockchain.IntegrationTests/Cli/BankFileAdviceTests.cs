@@ -7,7 +7,7 @@ namespace Blockchain.IntegrationTests.Cli;
 
 /// <summary>The operator follows the advice about a bank's files to the letter. Each test starts with a deposit of
 /// 500.00 that is in no backup, and that no client has seen.</summary>
-public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
+public sealed class BankFileAdviceTests : IAsyncLifetime
 {
     private const int NoCheckpointOnClose = 1006;
     private readonly TempFolder _data = new();
@@ -18,7 +18,7 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
 
     private string Balance => $"client --name alice --bank {_url} -c balance";
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await StartAsync();
         await RunAsync(Balance);
@@ -26,9 +26,11 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
         await RunAsync("admin deposit alice 500");
     }
 
-    public async Task DisposeAsync() => await _bank.DisposeAsync();
-
-    public void Dispose() => _data.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _bank.DisposeAsync();
+        _data.Dispose();
+    }
 
     [FileSwapTheory]
     [InlineData("ledger.db")]

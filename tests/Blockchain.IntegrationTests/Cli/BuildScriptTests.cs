@@ -11,8 +11,8 @@ public sealed class BuildScriptTests : IDisposable
         #!/bin/sh
         cd "${0%/*}"
         case $1 in
-            --list-sdks) echo 10.0.100; exit ;;
-            build) output="$2/bin/Release/net10.0" ;;
+            --list-sdks) echo 11.0.100; exit ;;
+            build) output="$2/bin/Release/net11.0" ;;
             publish) output=$4 ;;
             *) echo started; cat >/dev/null; cat "$1"; exit ;;
         esac

@@ -17,13 +17,13 @@ public sealed class ClientNameTests : IAsyncLifetime
 
     private bool IgnoresCase => Directory.Exists(_data.Sub("CLIENTS"));
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _bank = await StartBankAsync(_data);
         (await RunAsync("alice")).ExitCode.Should().Be(0);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _bank.DisposeAsync();
         _data.Dispose();

@@ -14,13 +14,13 @@ public sealed class ClientVerbTests : IAsyncLifetime
     private readonly TempFolder _data = new();
     private BankHost _bank = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _bank = BankHost.Build(new BankOptions { Listen = "127.0.0.1:0", DataDirectory = _data.Path });
         await _bank.StartAsync(CancellationToken.None);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _bank.StopAsync();
         await _bank.DisposeAsync();

@@ -11,13 +11,13 @@ public sealed class FolderOwnerTests(ServiceUser service) : IClassFixture<Servic
     private readonly TempFolder _data = new();
     private readonly TempFolder _outside = new();
 
-    public Task InitializeAsync() => ServiceUser.ShellAsync(_data, $"chown {Owner} .");
+    public async ValueTask InitializeAsync() => await ServiceUser.ShellAsync(_data, $"chown {Owner} .");
 
-    public Task DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         _data.Dispose();
         _outside.Dispose();
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
     [RootFact]

@@ -13,13 +13,13 @@ public sealed class InvitationTests : IAsyncLifetime
     private readonly TempFolder _folder = new();
     private BankHost _bank = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _bank = BankHost.Build(new BankOptions { DataDirectory = _folder.Path, Listen = "127.0.0.1:0", Tls = true });
         await _bank.StartAsync(default).WaitAsync(ProcessRunner.Patience);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _bank.DisposeAsync();
         _folder.Dispose();

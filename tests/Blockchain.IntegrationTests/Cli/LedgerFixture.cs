@@ -15,7 +15,7 @@ public sealed class LedgerFixture : IAsyncLifetime
     /// <summary>Blocks that the bank has at least: first view, three accounts, their views, four transfers.</summary>
     public const int LeastBlocks = 11;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         using CancellationTokenSource deadline = new(ProcessRunner.Patience);
         await using BankHost bank = BankHost.Build(
@@ -53,10 +53,10 @@ public sealed class LedgerFixture : IAsyncLifetime
         }
     }
 
-    public Task DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         _made.Dispose();
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
     /// <summary>A copy that a test may spoil.</summary>

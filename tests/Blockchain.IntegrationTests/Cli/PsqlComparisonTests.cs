@@ -30,7 +30,7 @@ public sealed class PsqlComparisonTests : IAsyncLifetime
     public Task Each_difference_from_psql_names_its_setting_or_is_in_the_manual() =>
         CompareAsync([.. Modes(), .. Certificates(), .. Sockets(), .. Passwords(), .. NpgsqlForm()]);
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         string home = _folder.Sub("server");
         _server = await PostgresServer.StartAsync(home, default, hasSocket: true);
@@ -63,7 +63,7 @@ public sealed class PsqlComparisonTests : IAsyncLifetime
         File.CreateSymbolicLink(_folder.Sub("link.pgpass"), "private.pgpass");
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _server.DisposeAsync();
         _folder.Dispose();

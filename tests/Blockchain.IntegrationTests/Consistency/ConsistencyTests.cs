@@ -4,7 +4,6 @@ using Blockchain.Host.Http;
 using Blockchain.IntegrationTests.Faults;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests;
-using Xunit.Abstractions;
 
 namespace Blockchain.IntegrationTests.Consistency;
 

@@ -35,9 +35,9 @@ public sealed class ForkDrillTests : IAsyncLifetime
         await DrillAsync();
     }
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         foreach (ProcessRunner process in _started)
         {

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests;
-using Xunit.Abstractions;
 
 namespace Blockchain.IntegrationTests.Faults;
 

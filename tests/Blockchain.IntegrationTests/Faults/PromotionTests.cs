@@ -169,9 +169,9 @@ public sealed class PromotionTests : IAsyncLifetime
         (await StatusAsync())!.Accounts.Should().ContainSingle(each => each.Suspended).Which.Name.Should().Be("carol");
     }
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         foreach (IAsyncDisposable each in _started)
         {

@@ -27,13 +27,13 @@ public sealed class RestoreDrillTests : IAsyncLifetime
     [NetworkSpacesFact]
     public Task No_settled_transfer_is_lost_on_PostgreSQL() => RunAsync(postgres: true);
 
-    public Task InitializeAsync()
+    public ValueTask InitializeAsync()
     {
         _machines = new NetworkSpaces([.. _disks.Keys]);
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         foreach (IAsyncDisposable process in _started)
         {

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Blockchain.IntegrationTests.Support;
-using Xunit.Abstractions;
 
 namespace Blockchain.IntegrationTests.Model;
 

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Blockchain.IntegrationTests.Faults;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests;
-using Xunit.Abstractions;
 
 namespace Blockchain.IntegrationTests.Model;
 
@@ -27,9 +26,9 @@ public sealed class ModelTests : IAsyncLifetime
         _mandates = new(_random, _books, _deployment, output);
     }
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public Task DisposeAsync() => _deployment.DisposeAsync().AsTask();
+    public ValueTask DisposeAsync() => _deployment.DisposeAsync();
 
     [TerminalFact]
     public async Task Every_route_agrees_with_the_model_through_kills_and_restores()

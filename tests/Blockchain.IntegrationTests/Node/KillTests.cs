@@ -5,7 +5,6 @@ using Blockchain.IntegrationTests.Faults;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Open.Node.Http;
 using Blockchain.Tests;
-using Xunit.Abstractions;
 
 namespace Blockchain.IntegrationTests.Node;
 

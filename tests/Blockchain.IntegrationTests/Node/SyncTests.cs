@@ -4,7 +4,6 @@ using Blockchain.IntegrationTests.Support;
 using Blockchain.Open.Core;
 using Blockchain.Open.Node.Http;
 using Blockchain.Tests;
-using Xunit.Abstractions;
 
 namespace Blockchain.IntegrationTests.Node;
 

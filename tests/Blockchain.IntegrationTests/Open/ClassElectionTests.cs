@@ -12,9 +12,9 @@ public sealed class ClassElectionTests : IAsyncLifetime
     private readonly List<ProcessRunner> _processes = [];
     private readonly List<Machine> _machines = [];
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await Task.WhenAll(_processes.Select(process => process.DisposeAsync().AsTask()));
         _machines.ForEach(machine => machine.Api.Dispose());

@@ -15,7 +15,7 @@ public sealed class OpenNodeFixture : IAsyncLifetime
     /// <summary>Where the node is.</summary>
     public string Url { get; private set; } = string.Empty;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await RunAsync("wallet", "new", "--name", "miner", "--plain");
         string reward = (await RunAsync("wallet", "address", "--name", "miner")).Output;
@@ -27,7 +27,7 @@ public sealed class OpenNodeFixture : IAsyncLifetime
         Url = said.RootElement.GetProperty("address").GetString()!;
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _node!.DisposeAsync();
         Data.Dispose();

@@ -4,7 +4,6 @@ using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Blockchain.Cli.Verbs;
 using Blockchain.IntegrationTests.Support;
-using Xunit.Abstractions;
 
 namespace Blockchain.IntegrationTests.Outcomes;
 

@@ -16,14 +16,14 @@ public sealed class RetryLoopTests : IAsyncLifetime
 
     private readonly Server _bank = new();
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _bank.StartAsync("bank");
         await _bank.RunAsync($"client --name alice --bank {_bank.Url} -c balance");
         await _bank.RunAsync($"client --name bob --bank {_bank.Url} -c balance");
     }
 
-    public async Task DisposeAsync() => await _bank.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _bank.DisposeAsync();
 
     [ShellFact("jq")]
     public async Task It_pays_once_after_a_lost_reply_and_in_a_second_run()

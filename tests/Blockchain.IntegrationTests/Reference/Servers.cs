@@ -23,7 +23,7 @@ public sealed class Servers : IAsyncLifetime
     /// <summary>The addresses by role, without credentials.</summary>
     public Dictionary<string, Uri> Addresses { get; } = [];
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         const string listen = "127.0.0.1:0";
         BankHost bank = Own(BankHost.Build(new BankOptions { DataDirectory = Data.Path, Listen = listen, Tls = true }));
@@ -45,7 +45,7 @@ public sealed class Servers : IAsyncLifetime
             ProcessRunner.Patience);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         foreach (IAsyncDisposable host in _hosts)
         {

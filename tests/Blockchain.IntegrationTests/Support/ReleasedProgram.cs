@@ -21,7 +21,7 @@ internal static class ReleasedProgram
         {
             using TempFolder source = new();
             await RunAsync(source, "git", "-C", Repository.Root, "archive", "-o", source.Sub("source.tar"), Commit);
-            await RunAsync(source, "tar", "xf", "source.tar");
+            await RunAsync(source, "tar", "xf", "source.tar", "--exclude", "global.json");
             await RunAsync(
                 source, "dotnet", "build", "src/Blockchain.Cli", "-c", "Release", "-o", output,
                 $"@{Repository.PathOf("tests", "fixtures", "releases", "build.rsp")}");

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.WebTests.Support;
 using Fault = Blockchain.IntegrationTests.Tabs.FaultyNetwork.Fault;
@@ -20,13 +19,13 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
     private readonly Phone _phone = new(browser);
     private WebBank _bank = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _bank = await WebBank.CreateAsync("--web-url", $"http://class.test:{_network.Port}");
         _ = _network.ForwardAsync(_bank.WebPort);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _phone.DisposeAsync();
         _network.Dispose();
@@ -89,19 +88,6 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
         (await _phone.Page.EvaluateAsync<string>("performance.getEntriesByType('navigation')[0].type"))
             .Should().Be("navigate");
         _phone.ExpectNoErrors();
-    }
-
-    [TabFact]
-    public async Task A_manifest_in_the_form_of_the_first_SDK_loads()
-    {
-        string loader = await File.ReadAllTextAsync(Path.Combine(Site, "_framework", "dotnet.js"));
-        _network.Replacement = Encoding.UTF8.GetBytes(loader.Replace("\"hash\":", "\"integrity\":"));
-        _network.Plan("/_framework/dotnet.js", Fault.Replaced);
-
-        await OpenAsync();
-
-        await _phone.SeeAsync(Welcome);
-        _network.PlannedFaults.Should().Be(0);
     }
 
     [TabFact]

@@ -19,7 +19,7 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
 
     private ILocator Balance => _bob.Page.Locator("#last-known");
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _bank = await WebBank.CreateAsync(WebBank.RealBooks);
         await _bob.JoinAsync(_bank, "bob");
@@ -29,7 +29,7 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
             ProcessRunner.Patience);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _start.TrySetResult();
         await _bob.DisposeAsync();

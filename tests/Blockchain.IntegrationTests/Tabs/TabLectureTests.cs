@@ -27,9 +27,9 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
 
     private IPage Screen => _projector.Page;
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         foreach (IAsyncDisposable each in (IAsyncDisposable[])[_ann, _ben, _rude, _late, _projector, .. _processes])
         {

@@ -12,13 +12,13 @@ public sealed class TabRecoveryTests(Chromium browser) : IAsyncLifetime
     private readonly Phone _bob = new(browser);
     private WebBank _bank = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _bank = await WebBank.CreateAsync("--tls");
         await _bob.JoinAsync(_bank, "bob");
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _bob.DisposeAsync();
         await _bank.DisposeAsync();

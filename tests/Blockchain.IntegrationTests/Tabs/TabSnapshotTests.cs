@@ -45,7 +45,7 @@ public sealed class TabSnapshotTests(Chromium browser) : IAsyncLifetime
     private readonly Phone _bob = new(browser);
     private string _link = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         RealisticLedger.Write(_bank.Office.Path, blocks: 1_100, accounts: 3);
         await _bank.StartAsync();
@@ -55,7 +55,7 @@ public sealed class TabSnapshotTests(Chromium browser) : IAsyncLifetime
         await _bob.TypeAsync("Choose an account name", "bob");
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _bob.DisposeAsync();
         await _bank.DisposeAsync();

@@ -16,7 +16,7 @@ public sealed class TabStatusTests(Chromium browser) : IAsyncLifetime
 
     private ILocator Status => _bob.Page.Locator("#status");
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _bank = await WebBank.CreateAsync();
         await _bob.JoinAsync(_bank, "bob");
@@ -24,7 +24,7 @@ public sealed class TabStatusTests(Chromium browser) : IAsyncLifetime
         await _bob.SeeAsync("Up to date.");
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _bob.DisposeAsync();
         await _bank.DisposeAsync();

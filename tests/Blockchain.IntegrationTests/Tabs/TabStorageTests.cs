@@ -9,9 +9,9 @@ public sealed class TabStorageTests(Chromium browser) : IAsyncLifetime
     private readonly Phone _bob = new(browser);
     private WebBank _bank = null!;
 
-    public async Task InitializeAsync() => _bank = await WebBank.CreateAsync();
+    public async ValueTask InitializeAsync() => _bank = await WebBank.CreateAsync();
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _bob.DisposeAsync();
         await _bank.DisposeAsync();

@@ -1,7 +1,9 @@
-using Blockchain.WebTests.Support;
-using Xunit.Abstractions;
+using Xunit.Sdk;
+using Xunit.v3;
 
-[assembly: TestCollectionOrderer("Blockchain.IntegrationTests.Tabs.TabsFirst", "Blockchain.IntegrationTests")]
+using Blockchain.WebTests.Support;
+
+[assembly: TestCollectionOrderer(typeof(Blockchain.IntegrationTests.Tabs.TabsFirst))]
 
 namespace Blockchain.IntegrationTests.Tabs;
 
@@ -10,6 +12,7 @@ public sealed class TabsFirst : ITestCollectionOrderer
 {
     private static readonly string[] Long = [TabCollection.Name, BrowserTests.Name, LightTabCollection.Name];
 
-    public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>
-        testCollections.OrderBy(collection => Long.TakeWhile(name => name != collection.DisplayName).Count());
+    public IReadOnlyCollection<T> OrderTestCollections<T>(IReadOnlyCollection<T> testCollections)
+        where T : ITestCollection =>
+        [.. testCollections.OrderBy(each => Long.TakeWhile(name => name != each.TestCollectionDisplayName).Count())];
 }

@@ -13,14 +13,14 @@ public sealed class PromptTests : IAsyncLifetime
     private BankHost _bank = null!;
     private string _address = string.Empty;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _bank = BankHost.Build(new BankOptions { Listen = "127.0.0.1:0", DataDirectory = _data.Path });
         await _bank.StartAsync(CancellationToken.None);
         _address = _bank.Address.Authority;
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _bank.StopAsync();
         await _bank.DisposeAsync();

@@ -26,10 +26,10 @@ public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
     private Club _club = null!;
     private ProcessRunner _server = null!;
 
-    public async Task InitializeAsync() =>
+    public async ValueTask InitializeAsync() =>
         _club = await Club.StartAsync(["name,display name", "club,Garden Club", $"ann,{Markup}", "bob,דנה"]);
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _page.DisposeAsync();
         await (_server?.DisposeAsync() ?? ValueTask.CompletedTask);

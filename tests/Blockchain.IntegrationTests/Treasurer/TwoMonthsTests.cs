@@ -39,9 +39,9 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
     private readonly List<IAsyncDisposable> _running = [];
     private WebBank _bank = null!;
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         foreach (IAsyncDisposable each in (IAsyncDisposable[])[_treasurer, _club, _member, .. _running])
         {

@@ -1,5 +1,5 @@
 using System.Reflection;
-using Xunit.Sdk;
+using Xunit.v3;
 
 namespace Blockchain.OpenApi;
 
@@ -11,7 +11,7 @@ public sealed class ResponsesFitOpenApiAttribute : BeforeAfterTestAttribute
     private readonly ResponseWatch _watch = ResponseWatch.Instance;
 
     /// <inheritdoc/>
-    public override void After(MethodInfo methodUnderTest)
+    public override void After(MethodInfo methodUnderTest, IXunitTest test)
     {
         if (_watch.TakeFaults() is [_, ..] faults)
         {

@@ -17,7 +17,7 @@ public sealed class Chromium : IAsyncLifetime
     public static string? WhyNot { get; } =
         Find() is null ? "there is no chromium here; on Debian: apt-get install chromium" : null;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         // Assertions get as long as Playwright's actions do, instead of 5 s.
         Assertions.SetDefaultExpectTimeout(30_000);
@@ -29,7 +29,7 @@ public sealed class Chromium : IAsyncLifetime
         }
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         if (_browser is not null)
         {

@@ -23,13 +23,13 @@ public sealed class RemoteLedgerTests : IAsyncLifetime
 
     private string Bank => _site.Bank.Address.AbsoluteUri;
 
-    public Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         RealisticLedger.Write(_site.Data, Blocks, accounts: 5);
-        return _site.StartBankAsync(bank => bank.Tls = false);
+        await _site.StartBankAsync(bank => bank.Tls = false);
     }
 
-    public async Task DisposeAsync() => await _site.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _site.DisposeAsync();
 
     [Slow]
     [Theory]

@@ -20,14 +20,14 @@ public sealed class VerdictTests : IAsyncLifetime
 
     private string Elsewhere => _site.PathOf("elsewhere");
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _site = await Site.StartAsync();
         await Site.QuitAsync(await _site.MemberAsync("bob"));
         await CatchUpAsync();
     }
 
-    public async Task DisposeAsync() => await _site.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _site.DisposeAsync();
 
     [Fact]
     public async Task A_known_fork_fails_wherever_it_is_recorded()

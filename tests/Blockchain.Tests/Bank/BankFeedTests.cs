@@ -6,7 +6,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Blockchain.Tests.Bank;
 
 /// <summary>Nothing is printed until a test ends, as with a terminal that is paused.</summary>
-public sealed class BankFeedTests : IAsyncLifetime, IDisposable
+public sealed class BankFeedTests : IAsyncLifetime
 {
     private readonly FakeTimeProvider _time = new();
     private readonly MemoryLedgerStore _store = new();
@@ -17,16 +17,15 @@ public sealed class BankFeedTests : IAsyncLifetime, IDisposable
 
     public BankFeedTests() => (_world, _feed) = (new BankWorld(_store), new BankFeed(_time));
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _alice = (await _world.JoinAsync("alice", "bob"))[0];
         await _world.Service.ReadAsync(_ => _world.Service.Observer = _feed, default);
     }
 
-    public async Task DisposeAsync() => await _world.DisposeAsync();
-
-    public void Dispose()
+    public async ValueTask DisposeAsync()
     {
+        await _world.DisposeAsync();
         _feed.Dispose();
         _store.Dispose();
     }

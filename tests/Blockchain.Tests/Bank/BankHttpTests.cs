@@ -327,7 +327,7 @@ public sealed class HostedBankWithTransfers : IAsyncLifetime
 
     public SignedRequest Request { get; private set; } = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await Bank.InitializeAsync();
         Alice = await Bank.JoinAsync("alice");
@@ -339,5 +339,5 @@ public sealed class HostedBankWithTransfers : IAsyncLifetime
         await Alice.ExpectAsync<FromBank.Durable>(durable => durable.Index > receipt.FirstIndex);
     }
 
-    public Task DisposeAsync() => Bank.DisposeAsync();
+    public async ValueTask DisposeAsync() => await Bank.DisposeAsync();
 }

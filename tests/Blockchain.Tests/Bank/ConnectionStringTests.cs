@@ -87,7 +87,7 @@ public sealed class ConnectionStringTests
     [InlineData("Host=db1;ChannelBinding=3", "*'Channel Binding' has an invalid value*")]
     [InlineData("Host=db1;GSS Encryption Mode=-1", "*'GSS Encryption Mode' has an invalid value*")]
     [InlineData("Host=,", "*Host is missing*")]
-    [InlineData("Host=db1;Multiplexing=true", "*Multiplexing is not supported*")]
+    [InlineData("Host=db1;Multiplexing=true", "*ultiplexing*")]
     [InlineData("Host=db1;SSL Mode=Prefer;SSL Negotiation=Direct", "*SSL*")]
     [InlineData("Host=db1:hunter2", "*NAME:PORT*")]
     [InlineData("Host=postgres://u:hunter2@db1", "*one form*")]

@@ -9,9 +9,9 @@ public sealed class FloodTests : IAsyncLifetime
 {
     private readonly HostedBank _bank = new();
 
-    public Task InitializeAsync() => _bank.InitializeAsync();
+    public async ValueTask InitializeAsync() => await _bank.InitializeAsync();
 
-    public Task DisposeAsync() => _bank.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _bank.DisposeAsync();
 
     [Fact]
     public async Task A_client_that_sends_more_than_the_bank_can_do_waits_and_leaves_room_for_the_others()

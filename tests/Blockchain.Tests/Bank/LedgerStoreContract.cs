@@ -16,7 +16,7 @@ public abstract class LedgerStoreContract : IDisposable
 
     public abstract void Dispose();
 
-    [ContractFact]
+    [Fact]
     public void A_new_store_is_empty()
     {
         using ILedgerStore store = Open();
@@ -27,7 +27,7 @@ public abstract class LedgerStoreContract : IDisposable
         store.ReadAccounts().Should().BeEmpty();
     }
 
-    [ContractFact]
+    [Fact]
     public void What_was_appended_is_read_back_byte_for_byte()
     {
         using ILedgerStore store = Open();
@@ -43,7 +43,7 @@ public abstract class LedgerStoreContract : IDisposable
         rows.Select(row => row.Hash).Should().Equal(_sample.Hashes());
     }
 
-    [ContractFact]
+    [Fact]
     public void Batches_around_the_size_of_a_bulk_insert_keep_every_row()
     {
         using ILedgerStore store = Open();
@@ -59,7 +59,7 @@ public abstract class LedgerStoreContract : IDisposable
             .Should().Equal(hashes.Select((hash, index) => ((long)index, hash, hash)));
     }
 
-    [ContractFact]
+    [Fact]
     public void A_page_ends_at_its_limit_or_at_the_end()
     {
         using ILedgerStore store = Open();
@@ -73,7 +73,7 @@ public abstract class LedgerStoreContract : IDisposable
         }
     }
 
-    [ContractFact]
+    [Fact]
     public void Accounts_hold_the_net_change_of_a_batch()
     {
         using ILedgerStore store = Open();
@@ -87,7 +87,7 @@ public abstract class LedgerStoreContract : IDisposable
         store.ReadAccounts().Select(account => account.Name).Should().Equal("client-1", "client-2", "client-3");
     }
 
-    [ContractFact]
+    [Fact]
     public void An_account_opened_and_used_in_one_batch_has_its_balance()
     {
         using ILedgerStore store = Open();
@@ -98,7 +98,7 @@ public abstract class LedgerStoreContract : IDisposable
         LedgerReplay.Run(store).Count.Should().Be(_sample.Blocks.Count);
     }
 
-    [ContractFact]
+    [Fact]
     public void The_latest_checkpoint_is_kept()
     {
         using ILedgerStore store = Open();
@@ -113,7 +113,7 @@ public abstract class LedgerStoreContract : IDisposable
         store.Count.Should().Be(7);
     }
 
-    [ContractFact]
+    [Fact]
     public void A_batch_that_does_not_start_at_the_end_breaks_an_invariant()
     {
         using ILedgerStore store = Open();
@@ -125,7 +125,7 @@ public abstract class LedgerStoreContract : IDisposable
         store.Count.Should().Be(3);
     }
 
-    [ContractFact]
+    [Fact]
     public void A_closed_store_refuses_everything()
     {
         using ILedgerStore store = Open();
@@ -137,7 +137,7 @@ public abstract class LedgerStoreContract : IDisposable
         ((Action)(() => Append(store, 3, 1))).Should().Throw<ObjectDisposedException>();
     }
 
-    [ContractFact]
+    [Fact]
     public async Task Reading_goes_on_beside_appending()
     {
         using ILedgerStore store = Open();

@@ -1,7 +1,5 @@
 using Blockchain.Benchmarks.Peers;
 using Npgsql;
-using Xunit.Abstractions;
-using Xunit.Sdk;
 
 namespace Blockchain.Tests.Bank;
 
@@ -33,9 +31,9 @@ public sealed class PostgresFixture : IAsyncLifetime
     /// <summary>The path of a program that comes with the server.</summary>
     public string Tool(string name) => _server.Value.GetAwaiter().GetResult().Tool(name);
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         if (_server.IsValueCreated)
         {
@@ -71,23 +69,4 @@ public sealed class PostgresTests : ICollectionFixture<PostgresFixture>;
 public sealed class PostgresFactAttribute : SlowFactAttribute
 {
     public PostgresFactAttribute() => Skip = PostgresFixture.WhyNot;
-}
-
-/// <summary>A test of the contract of stores. Each kind of store inherits it, and PostgreSQL may have to skip
-/// it.</summary>
-[XunitTestCaseDiscoverer("Blockchain.Tests.Bank." + nameof(ContractDiscoverer), "Blockchain.Tests")]
-[AttributeUsage(AttributeTargets.Method)]
-public sealed class ContractFactAttribute : FactAttribute;
-
-/// <summary>Finds the tests of <see cref="ContractFactAttribute"/>.</summary>
-public sealed class ContractDiscoverer(IMessageSink sink) : FactDiscoverer(sink)
-{
-    protected override IXunitTestCase CreateTestCase(
-        ITestFrameworkDiscoveryOptions options, ITestMethod method, IAttributeInfo fact) =>
-        PostgresFixture.WhyNot is { } reason
-            && method.TestClass.Class.Name == typeof(PostgresLedgerStoreTests).FullName
-            ? new XunitSkippedDataRowTestCase(
-                DiagnosticMessageSink, options.MethodDisplayOrDefault(), options.MethodDisplayOptionsOrDefault(),
-                method, reason)
-            : base.CreateTestCase(options, method, fact);
 }

@@ -172,14 +172,14 @@ public sealed class PostgresHostingTests : IAsyncLifetime
             second => second.Should().Contain("does not wait for its replicas"));
     }
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _server = await PostgresServer.StartAsync(_folder.File("server"), default);
         await _server.ConfigureAsync("fsync = off", default);
         _server.Query("CREATE ROLE bank LOGIN; GRANT CREATE ON DATABASE postgres TO bank");
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _server.DisposeAsync();
         _folder.Dispose();

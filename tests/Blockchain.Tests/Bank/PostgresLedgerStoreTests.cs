@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Host.Files;
+using Xunit.Sdk;
 
 namespace Blockchain.Tests.Bank;
 
@@ -11,7 +12,9 @@ public sealed class PostgresLedgerStoreTests(PostgresFixture server) : LedgerSto
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
     private readonly PostgresAddress _address =
-        PostgresFixture.WhyNot is null ? PostgresAddress.Parse(server.NewLedger()) : PostgresAddress.Parse("Host=none");
+        PostgresFixture.WhyNot is { } why
+            ? throw SkipException.ForSkip(why)
+            : PostgresAddress.Parse(server.NewLedger());
 
     public override ILedgerStore Open() => TakeAsync().GetAwaiter().GetResult();
 

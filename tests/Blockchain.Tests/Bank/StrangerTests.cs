@@ -12,9 +12,9 @@ public sealed class StrangerTests : IAsyncLifetime
 {
     private readonly HostedBank _bank = new();
 
-    public Task InitializeAsync() => _bank.InitializeAsync();
+    public async ValueTask InitializeAsync() => await _bank.InitializeAsync();
 
-    public Task DisposeAsync() => _bank.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _bank.DisposeAsync();
 
     [Fact]
     public async Task Nobody_changes_a_word_of_another_s_join()

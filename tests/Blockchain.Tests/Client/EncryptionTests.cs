@@ -32,9 +32,9 @@ public sealed class EncryptionTests : IAsyncLifetime
 
     private Uri Uninvited => _network.Bank.Address.To(_network.Bank.Service.BankKey);
 
-    public async Task InitializeAsync() => _network = await SmallNetwork.StartAsync(tls: true);
+    public async ValueTask InitializeAsync() => _network = await SmallNetwork.StartAsync(tls: true);
 
-    public async Task DisposeAsync() => await _network.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _network.DisposeAsync();
 
     [Fact]
     public async Task Whoever_listens_on_the_wire_reads_no_name_amount_or_memo()

@@ -27,13 +27,13 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
     private readonly SmallNetwork _network = new();
     private readonly PageGate _gate = new();
 
-    public Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         RealisticLedger.Write(_network.DataDirectory, Page + 500, accounts: 3);
-        return _network.StartBankAsync();
+        await _network.StartBankAsync();
     }
 
-    public async Task DisposeAsync() => await _network.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _network.DisposeAsync();
 
     [Theory]
     [InlineData(true)]

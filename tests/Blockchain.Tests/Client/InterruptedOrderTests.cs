@@ -19,14 +19,14 @@ public sealed class InterruptedOrderTests : IAsyncLifetime
 
     private string Folder => ClientFolder.PathOf(_network.DataDirectory, "alice");
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _network = await SmallNetwork.StartAsync();
         _bob = await _network.MemberAsync("bob");
         _alice = await _network.MemberAsync("alice");
     }
 
-    public Task DisposeAsync() => _network.DisposeAsync().AsTask();
+    public ValueTask DisposeAsync() => _network.DisposeAsync();
 
     [Theory]
     [InlineData(false, false)]

@@ -22,7 +22,7 @@ public sealed class OutageRetryTests : IAsyncLifetime
 
     private string Folder => Path.Combine(_network.DataDirectory, "clients", "alice");
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _network = await SmallNetwork.StartAsync();
         await (await _network.MemberAsync("bob")).LeaveAsync();
@@ -30,7 +30,7 @@ public sealed class OutageRetryTests : IAsyncLifetime
         (await RunAsync($"t bob 2 --key rent; pay {List("a", "b")}; withdraw 1 --key out")).Should().StartWith("0");
     }
 
-    public async Task DisposeAsync() => await _network.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _network.DisposeAsync();
 
     [Slow]
     [Fact]

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Blockchain.Client;
 using Blockchain.Client.Application;
 using Blockchain.Client.Service;

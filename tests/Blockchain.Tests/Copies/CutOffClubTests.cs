@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Blockchain.Client;
 using Blockchain.Client.Application;
 using Blockchain.Client.Files;
@@ -21,7 +20,7 @@ public sealed class CutOffClubTests : IAsyncLifetime
 
     private string Folder => ClientFolder.PathOf(_network.DataDirectory, "club");
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _network = await SmallNetwork.StartAsync();
         _proxy = new(new(IPAddress.Loopback, 0), new(IPAddress.Loopback, _network.Bank.Address.Port), seed: 1);
@@ -44,7 +43,7 @@ public sealed class CutOffClubTests : IAsyncLifetime
         await _bob.ScriptAsync("t club 3");
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _network.DisposeAsync();
         await _proxy.DisposeAsync();

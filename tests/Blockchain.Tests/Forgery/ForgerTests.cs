@@ -8,7 +8,6 @@ using Blockchain.Host.Files;
 using Blockchain.Host.Statements;
 using Blockchain.Tests.Format;
 using Blockchain.Tests.Releases;
-using Xunit.Abstractions;
 
 namespace Blockchain.Tests.Forgery;
 

@@ -180,7 +180,7 @@ public sealed class AccountAdviceTests
     private static async Task<string> FailToStartAsync(ClientOptions options)
     {
         await using ClientHost client = await ClientHost.StartAsync(options, null, default);
-        return (await Record.ExceptionAsync(() => client.Completion.WaitAsync(SmallNetwork.Patience))).Message;
+        return (await Record.ExceptionAsync(() => client.Completion.WaitAsync(SmallNetwork.Patience)))!.Message;
     }
 
     private static string MoveAside(Site site)

@@ -45,7 +45,7 @@ public sealed class ClientFileAdviceTests : IAsyncLifetime
 
     private string Folder => _site.PathOf("clients/alice");
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _site = await Site.StartAsync();
         _alice = await _site.MemberAsync("alice");
@@ -56,7 +56,7 @@ public sealed class ClientFileAdviceTests : IAsyncLifetime
         await Site.CheckpointedAsync(_alice);
     }
 
-    public async Task DisposeAsync() => await _site.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _site.DisposeAsync();
 
     [Theory]
     [MemberData(nameof(DamagedFiles))]

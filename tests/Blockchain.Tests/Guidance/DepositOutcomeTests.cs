@@ -10,7 +10,7 @@ using Blockchain.Tests.Bank;
 namespace Blockchain.Tests.Guidance;
 
 /// <summary>The operator follows the advice of a deposit that got no confirmation.</summary>
-public sealed class DepositOutcomeTests : IAsyncLifetime, IDisposable
+public sealed class DepositOutcomeTests : IAsyncLifetime
 {
     private readonly SlowStore _disk = new(new MemoryLedgerStore());
     private readonly TemporaryFolder _folder = new();
@@ -25,21 +25,17 @@ public sealed class DepositOutcomeTests : IAsyncLifetime, IDisposable
         { Rest.InvalidAnswer("/admin/deposit"), ExitCode.Failed },
     };
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _bank = new BankWorld(_disk);
         await _bank.JoinAsync("alice");
         await TypeAsync("evict alice; upgrade --yes");
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _disk.Release();
         await _bank.DisposeAsync();
-    }
-
-    public void Dispose()
-    {
         _disk.Dispose();
         _folder.Dispose();
     }

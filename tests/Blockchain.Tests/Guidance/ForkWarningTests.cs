@@ -13,13 +13,13 @@ public sealed class ForkWarningTests : IAsyncLifetime
 {
     private Site _site = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _site = await Site.StartAsync(options => options.Tls = false);
         await Site.QuitAsync(await _site.MemberAsync("alice"));
     }
 
-    public async Task DisposeAsync() => await _site.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _site.DisposeAsync();
 
     [Fact]
     public async Task A_ledger_is_read_despite_an_unreadable_policy()

@@ -20,7 +20,7 @@ public sealed class PaymentOperatorAdviceTests
         await using Site site = await Site.StartAsync();
         await site.ImportAsync("name,balance\nann,0\n");
         await DepositAsync("--key inv-1");
-        (await Record.ExceptionAsync(() => DepositAsync(refused))).Message.Should().Contain(advice);
+        (await Record.ExceptionAsync(() => DepositAsync(refused)))!.Message.Should().Contain(advice);
 
         await DepositAsync("--key inv-1");
         (await site.BalancesAsync()).Should().Be("ann 5.00");
@@ -41,7 +41,7 @@ public sealed class PaymentOperatorAdviceTests
         await using Site site = await Site.StartAsync();
         await site.ImportAsync("name,balance\nann,0\n");
         await DepositAsync(first, "--key", "a");
-        (await Record.ExceptionAsync(() => DepositAsync(Download, "--key", "a")))
+        (await Record.ExceptionAsync(() => DepositAsync(Download, "--key", "a")))!
             .Message.Should().Match("*a new prefix*remove*booked with another date*");
 
         await DepositAsync(hasOtherDate ? New : Download, "--key", "b");
@@ -56,7 +56,7 @@ public sealed class PaymentOperatorAdviceTests
     {
         await using Site site = await Site.StartAsync();
         DirectoryInfo obstacle = Directory.CreateDirectory(site.InvitationFile("maria"));
-        (await Record.ExceptionAsync(() => site.ImportAsync())).Message.Should().Contain("Then repeat the import");
+        (await Record.ExceptionAsync(() => site.ImportAsync()))!.Message.Should().Contain("Then repeat the import");
         await Club.ClaimAsync(site.InvitationOf("club"), site.Data);
 
         obstacle.Delete();

@@ -16,14 +16,14 @@ public sealed class AccountApiTests : IAsyncLifetime
 
     private string Folder => Path.Combine(_network.DataDirectory, "clients", "alice");
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _network = await SmallNetwork.StartAsync();
         _bob = await _network.MemberAsync("bob");
         _alice = await _network.MemberAsync("alice");
     }
 
-    public async Task DisposeAsync() => await _network.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _network.DisposeAsync();
 
     [Fact]
     public async Task Every_way_to_send_a_key_pays_once_and_marks_the_replay()

@@ -9,9 +9,9 @@ public sealed class HttpRetryTests : IAsyncLifetime
     private const string Transfer = """{"to":"bob","amount":"1","key":"k"}""";
     private readonly HostedPayer _alice = new();
 
-    public Task InitializeAsync() => _alice.StartAsync();
+    public async ValueTask InitializeAsync() => await _alice.StartAsync();
 
-    public async Task DisposeAsync() => await _alice.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _alice.DisposeAsync();
 
     [Fact]
     public async Task A_cancellation_is_a_conflict_unless_the_caller_prefers_a_result()

@@ -6,9 +6,9 @@ public sealed class OrderRejectionTests : IAsyncLifetime
 {
     private readonly HostedPayer _alice = new();
 
-    public Task InitializeAsync() => _alice.StartAsync();
+    public async ValueTask InitializeAsync() => await _alice.StartAsync();
 
-    public async Task DisposeAsync() => await _alice.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _alice.DisposeAsync();
 
     [Fact]
     public async Task Scripts_and_HTTP_get_the_same_fact_and_advice()

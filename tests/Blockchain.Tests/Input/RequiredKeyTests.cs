@@ -14,9 +14,9 @@ public sealed class RequiredKeyTests : IAsyncLifetime
 
     private string Folder => Path.Combine(_alice.Network.DataDirectory, "clients", "alice");
 
-    public Task InitializeAsync() => _alice.StartAsync();
+    public async ValueTask InitializeAsync() => await _alice.StartAsync();
 
-    public async Task DisposeAsync() => await _alice.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _alice.DisposeAsync();
 
     [Fact]
     public async Task An_order_without_a_key_is_refused_and_following_the_advice_pays_once()
@@ -76,9 +76,9 @@ public sealed class RequiredKeyTests : IAsyncLifetime
     {
         using IAccountApi api = Repeating(() => _alice.Host.DisposeAsync().AsTask());
 
-        Exception error = await Record.ExceptionAsync(() => api.PayAsync(new("bob", "1"), null));
+        Exception? error = await Record.ExceptionAsync(() => api.PayAsync(new("bob", "1"), null));
 
-        error.InnerException.Should().Match<HttpRequestException>(
+        error!.InnerException.Should().Match<HttpRequestException>(
             cause => cause.HttpRequestError == HttpRequestError.ConnectionError);
         PaymentApi.OutcomeOf(error).Should().Be(Outcomes.Unknown);
     }

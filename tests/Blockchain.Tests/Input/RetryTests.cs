@@ -11,9 +11,9 @@ public sealed class RetryTests : IAsyncLifetime
 
     private readonly HostedPayer _alice = new();
 
-    public Task InitializeAsync() => _alice.StartAsync();
+    public async ValueTask InitializeAsync() => await _alice.StartAsync();
 
-    public async Task DisposeAsync() => await _alice.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _alice.DisposeAsync();
 
     [Fact]
     public async Task Retrying_a_pending_batch_adds_nothing()

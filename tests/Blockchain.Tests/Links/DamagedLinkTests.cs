@@ -14,7 +14,7 @@ namespace Blockchain.Tests.Links;
 
 /// <summary>Real hosts behind a proxy that damages messages: no alarm, no lasting stall, and each payment once.
 /// The numbers are the kinds of message in FORMAT.md.</summary>
-public sealed class DamagedLinkTests : IAsyncLifetime, IDisposable
+public sealed class DamagedLinkTests : IAsyncLifetime
 {
     private const int MaxRounds = 300;
 
@@ -26,9 +26,9 @@ public sealed class DamagedLinkTests : IAsyncLifetime, IDisposable
 
     private Site Site => _bank.Site;
 
-    public Task InitializeAsync() => _bank.StartAsync();
+    public async ValueTask InitializeAsync() => await _bank.StartAsync();
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         foreach (ClientHost client in _clients)
         {
@@ -36,10 +36,6 @@ public sealed class DamagedLinkTests : IAsyncLifetime, IDisposable
         }
 
         await _bank.DisposeAsync();
-    }
-
-    public void Dispose()
-    {
         _proxy.Dispose();
         _log.Dispose();
     }

@@ -14,13 +14,13 @@ public sealed class OriginGuardTests : IAsyncLifetime
     private SmallNetwork _network = null!;
     private ClientHost _client = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _network = await SmallNetwork.StartAsync();
         _client = await _network.MemberAsync("alice");
     }
 
-    public async Task DisposeAsync() => await _network.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _network.DisposeAsync();
 
     [Theory]
     [InlineData("evil.example", 421)]

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json;
 using Blockchain.Bank.Store;
 using Blockchain.Bank.Web;
@@ -22,13 +21,13 @@ public sealed class ClassroomTests : IAsyncLifetime
     private readonly Clock _clock = new();
     private readonly HttpClient _http = new();
 
-    public Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _bank.Site.BankClock = _clock;
-        return _bank.StartAsync();
+        await _bank.StartAsync();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _http.Dispose();
         await _bank.DisposeAsync();

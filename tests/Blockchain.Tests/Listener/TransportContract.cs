@@ -20,9 +20,9 @@ public abstract class TransportContract : IAsyncLifetime
 
     private Site Site => Bank.Site;
 
-    public Task InitializeAsync() => Bank.StartAsync();
+    public async ValueTask InitializeAsync() => await Bank.StartAsync();
 
-    public Task DisposeAsync() => Bank.DisposeAsync().AsTask();
+    public ValueTask DisposeAsync() => Bank.DisposeAsync();
 
     [Fact]
     public async Task Reading_and_joining_need_the_current_invitation_or_an_account_s_key()

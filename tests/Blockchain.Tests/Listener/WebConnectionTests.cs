@@ -13,9 +13,9 @@ public sealed class WebConnectionTests : IAsyncLifetime
     private readonly WebBank _bank = new();
     private readonly List<TcpClient> _idle = [];
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _idle.ForEach(static each => each.Dispose());
         await _bank.DisposeAsync();

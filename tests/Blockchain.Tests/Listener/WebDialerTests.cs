@@ -16,7 +16,7 @@ public sealed class WebDialerTests : IAsyncLifetime
     private volatile bool _isDown = true;
     private int _dials;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _proxy.Urls.Add("http://127.0.0.1:0");
         _proxy.UseWebSockets();
@@ -26,7 +26,7 @@ public sealed class WebDialerTests : IAsyncLifetime
         (_dialer, _link) = (new WebDialer(listener), new Uri($"ws://{listener.Authority}/link"));
     }
 
-    public Task DisposeAsync() => _proxy.DisposeAsync().AsTask();
+    public ValueTask DisposeAsync() => _proxy.DisposeAsync();
 
     [Fact]
     public async Task An_outage_costs_one_dial_and_a_slow_dial_is_not_repeated()

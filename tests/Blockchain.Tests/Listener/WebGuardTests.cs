@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Net.WebSockets;
 using Blockchain.Bank.Store;
 using Blockchain.Bank.Web;
@@ -18,9 +17,9 @@ public sealed class WebGuardTests : IAsyncLifetime
 {
     private readonly WebBank _bank = new();
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public Task DisposeAsync() => _bank.DisposeAsync().AsTask();
+    public ValueTask DisposeAsync() => _bank.DisposeAsync();
 
     [Fact]
     public async Task No_credential_opens_a_route_that_a_client_does_not_need()

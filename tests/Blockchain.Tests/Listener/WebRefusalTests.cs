@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Blockchain.Core.Bytes;
 using Blockchain.Host.Http;
 
@@ -10,9 +9,9 @@ public sealed class WebRefusalTests : IAsyncLifetime
 {
     private readonly WebBank _bank = new();
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public Task DisposeAsync() => _bank.DisposeAsync().AsTask();
+    public ValueTask DisposeAsync() => _bank.DisposeAsync();
 
     [Theory]
     [InlineData("GET /nothing", "Accept: */*", 404)]

@@ -15,9 +15,9 @@ public sealed class WebSiteTests : IAsyncLifetime
 {
     private readonly WebBank _bank = new();
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public Task DisposeAsync() => _bank.DisposeAsync().AsTask();
+    public ValueTask DisposeAsync() => _bank.DisposeAsync();
 
     [Fact]
     public async Task The_first_page_links_to_a_version_that_changes_with_any_file()
@@ -134,7 +134,7 @@ public sealed class WebSiteTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("src/Blockchain.Cli/bin/Debug/net10.0/", "artifacts/browser")]
+    [InlineData("src/Blockchain.Cli/bin/Debug/net11.0/", "artifacts/browser")]
     [InlineData("artifacts/native/", "artifacts/native/browser")]
     public void Only_a_program_in_its_project_folder_uses_the_site_of_the_checkout(string program, string site)
     {

@@ -22,7 +22,7 @@ public sealed class IgnoredPeerTests : IAsyncLifetime
     private ClientHost _alice = null!;
     private ClientHost _bob = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _site = await Site.StartAsync();
         _alice = await _site.MemberAsync("alice");
@@ -34,7 +34,7 @@ public sealed class IgnoredPeerTests : IAsyncLifetime
         await PostAsync(fault);
     }
 
-    public Task DisposeAsync() => _site.DisposeAsync().AsTask();
+    public ValueTask DisposeAsync() => _site.DisposeAsync();
 
     [Fact]
     public async Task Why_names_the_ignored_member_until_a_restart_makes_a_new_view()

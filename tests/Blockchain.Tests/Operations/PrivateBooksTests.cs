@@ -26,13 +26,13 @@ public sealed class PrivateBooksTests : IAsyncLifetime
     private Site _site = null!;
     private ClientHost _alice = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _site = await Site.StartAsync(options => options.Tls = false);
         _alice = await _site.MemberAsync("alice");
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _stranger.Dispose();
         await _site.DisposeAsync();

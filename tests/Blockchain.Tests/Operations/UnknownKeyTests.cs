@@ -17,7 +17,7 @@ public sealed class UnknownKeyTests : IAsyncLifetime
 
     private BankService Bank => _site.Bank.Service;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _site = await Site.StartAsync();
         await Site.QuitAsync(await _site.MemberAsync("alice"));
@@ -25,7 +25,7 @@ public sealed class UnknownKeyTests : IAsyncLifetime
         await KeyRestoreTests.RestoreAsync(_site);
     }
 
-    public async Task DisposeAsync() => await _site.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _site.DisposeAsync();
 
     [Fact]
     public async Task Holders_of_a_checkpoint_neither_fill_the_queue_nor_open_accounts()

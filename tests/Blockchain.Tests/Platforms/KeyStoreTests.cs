@@ -30,7 +30,7 @@ public sealed class KeyStoreTests : IAsyncLifetime
 
     private string Bank => _site.Invitation!.GetLeftPart(UriPartial.Authority);
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _site = await Site.StartAsync();
         ClientOptions options = new() { Bank = _site.Invitation, Name = "alice", DataDirectory = Home };
@@ -42,7 +42,7 @@ public sealed class KeyStoreTests : IAsyncLifetime
         KeyPair.Certified += Record;
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         KeyPair.Certified -= Record;
         await _site.DisposeAsync();

@@ -15,9 +15,9 @@ public sealed class ReleasedAccountTests : IAsyncLifetime
     private static readonly Release Release = new("0.7.0");
     private readonly Site _site = new();
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync() => await _site.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _site.DisposeAsync();
 
     [Slow]
     [Theory]

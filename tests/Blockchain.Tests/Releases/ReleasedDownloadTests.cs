@@ -17,14 +17,14 @@ public sealed class ReleasedDownloadTests : IAsyncLifetime
     private readonly JsonNode _expected = Release.Expected("download-killed.tar.gz");
     private readonly Site _site = new();
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         Release.Unpack("download-killed.tar.gz", _site.Data);
         await ReleasedLedgerTests.ShouldMatchAsync(_site.Folder.Path, _expected);
         await _site.StartBankAsync();
     }
 
-    public async Task DisposeAsync() => await _site.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _site.DisposeAsync();
 
     [Fact]
     public async Task A_partial_copy_is_incomplete_until_its_client_has_caught_up()

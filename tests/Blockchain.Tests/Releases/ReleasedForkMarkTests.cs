@@ -16,14 +16,14 @@ public sealed class ReleasedForkMarkTests : IAsyncLifetime
     private readonly JsonNode _expected = Release.Expected("forked.tar.gz");
     private readonly Site _site = new();
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         Release.Unpack("forked.tar.gz", _site.Data);
         await ReleasedLedgerTests.ShouldMatchAsync(_site.Folder.Path, _expected);
         await _site.StartBankAsync();
     }
 
-    public async Task DisposeAsync() => await _site.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _site.DisposeAsync();
 
     [Fact]
     public async Task The_lost_payment_is_not_reported_as_paid_while_the_bank_is_down()

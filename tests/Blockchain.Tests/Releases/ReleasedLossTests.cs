@@ -21,9 +21,9 @@ public sealed class ReleasedLossTests(PostgresFixture postgres) : IAsyncLifetime
 
     private string Store => $"{postgres.Server};Database={_database}";
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync() => await _site.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _site.DisposeAsync();
 
     [PostgresFact]
     public async Task Losses_are_reported_until_they_are_cleared()

@@ -17,9 +17,9 @@ public abstract class ReleasedMandateTests(string version) : IAsyncLifetime
 
     private Release Release { get; } = new(version);
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _network.DisposeAsync();
         _elsewhere.Dispose();

@@ -13,13 +13,13 @@ public sealed class ReleasedTabTests : IAsyncLifetime
     private static readonly JsonNode Expected = Release.Expected("tab.tar.gz");
     private readonly Site _site = new();
 
-    public Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         Release.Unpack("tab.tar.gz", _site.Data);
-        return ReleasedLedgerTests.ShouldMatchAsync(_site.Folder.Path, Expected);
+        await ReleasedLedgerTests.ShouldMatchAsync(_site.Folder.Path, Expected);
     }
 
-    public async Task DisposeAsync() => await _site.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _site.DisposeAsync();
 
     [Fact]
     public async Task A_revoked_account_and_invitation_stay_revoked()

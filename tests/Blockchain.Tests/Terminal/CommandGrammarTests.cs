@@ -113,7 +113,7 @@ public sealed class CommandGrammarTests
     [Fact]
     public void Every_name_and_alias_is_in_the_table_above() =>
         CommandTable.Names.Should().AllSatisfy(name =>
-            Understood.Concat<object[]>(Mandates).Select(row => (string)row[0]).Should().Contain(line =>
+            Understood.Concat(Mandates).Select(row => row.Data.Item1).Should().Contain(line =>
                 line.Equals(name, StringComparison.OrdinalIgnoreCase)
                 || line.StartsWith(name + " ", StringComparison.OrdinalIgnoreCase)));
 

@@ -25,7 +25,7 @@ public sealed class PlatformTests
         using KeyPair key = KeyPair.Create();
         EcdsaP256 broken = new() { Import = _ => throw new CryptographicException("no provider") };
 
-        Exception fault = Record.Exception(() => broken.Verify(key.PublicKey, Hash.Empty, key.Sign(Hash.Empty)));
+        Exception fault = Record.Exception(() => broken.Verify(key.PublicKey, Hash.Empty, key.Sign(Hash.Empty)))!;
 
         Failures.Explain(fault).Should().Be(
             (ExitCode.Failed, "cannot check signatures: this system failed to load a valid P-256 key (no provider)"));

@@ -10,9 +10,9 @@ public sealed class RequestGuardTests : IAsyncLifetime
     private readonly FakeProcesses _own = new();
     private Site _site = null!;
 
-    public async Task InitializeAsync() => _site = await Site.StartAsync(new UiOptions { Own = _own });
+    public async ValueTask InitializeAsync() => _site = await Site.StartAsync(new UiOptions { Own = _own });
 
-    public async Task DisposeAsync() => await _site.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _site.DisposeAsync();
 
     [Theory]
     [InlineData("evil.example")]

@@ -31,14 +31,14 @@ public sealed class AccountsPageTests(Chromium browser) : IAsyncLifetime
     private FakeBank _bank = null!;
     private Site _site = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _bank = await FakeBank.StartAsync();
         _bank.Blocks = ClubLedger.Create();
         _site = await Site.StartAsync(new UiOptions { Bank = _bank.Address, Own = new FakeProcesses() });
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _site.DisposeAsync();
         await _bank.DisposeAsync();

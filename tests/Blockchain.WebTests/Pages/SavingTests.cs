@@ -14,7 +14,7 @@ public sealed class SavingTests(Chromium browser) : IAsyncLifetime
     private Site _site = null!;
     private Tab _tab = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         if (Chromium.WhyNot is null)
         {
@@ -25,7 +25,7 @@ public sealed class SavingTests(Chromium browser) : IAsyncLifetime
         }
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         if (Chromium.WhyNot is null)
         {

@@ -28,7 +28,7 @@ LIST
     define_command on-mac "${as_user[@]}" env --chdir "$disk/home" \
         -u XDG_CACHE_HOME -u XDG_CONFIG_HOME -u XDG_DATA_HOME -u XDG_RUNTIME_DIR -u DOTNET_CLI_HOME \
         HOME="$disk/home" TMPDIR="$disk/var/folders/T/" LD_PRELOAD="$disk/kernel.so" BLOCKCHAIN_IMITATES_MACOS=1
-    define_command mac on-mac dotnet "$mac_checkout/src/Blockchain.Cli/bin/Release/net10.0/blockchain.dll"
+    define_command mac on-mac dotnet "$mac_checkout/src/Blockchain.Cli/bin/Release/net11.0/blockchain.dll"
 
     on-mac "$disk/check" || fail "the imitation of macOS is not in effect."
     on-mac dotnet --version >/dev/null || fail "an ordinary user cannot run $(command -v dotnet)."

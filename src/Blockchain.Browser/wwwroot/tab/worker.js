@@ -14,9 +14,8 @@ import "./snapshots.js";
 /**
  * @typedef {{ id: number, method: string, path: string, query: string[], headers: string[], body: Uint8Array }} Call
  * @typedef {{ reason: string, detail: string, accounts?: string[] }} Halt
- * @typedef {{ name: string, hash?: string, integrity?: string, buffer?: Promise<ArrayBuffer>,
- *   pendingDownload?: object }} Asset A file in the runtime's manifest. Its hash is written as in an `integrity`
- * attribute. SDK 10.0.100 names it `integrity`, and later ones `hash`.
+ * @typedef {{ name: string, hash: string, buffer?: Promise<ArrayBuffer>, pendingDownload?: object }} Asset A file in
+ * the runtime's manifest. Its hash is written as in an `integrity` attribute.
  */
 
 /** @type {Store} */
@@ -99,11 +98,11 @@ function countBytes(bytes) {
 const assetUrl = name => `/_framework/${name}`;
 
 /** Checks the hash itself, because `fetch` reports no progress if it is given one. @param {Asset} asset */
-function fetchWasm({ name, hash, integrity }) {
+function fetchWasm({ name, hash }) {
     let counted = 0;
     return fetchFile(assetUrl(name), {
         cache: "force-cache",
-        isIntact: async file => await integrityOf(file) === (hash ?? integrity),
+        isIntact: async file => await integrityOf(file) === hash,
         onRetry,
         onProgress(bytes) {
             countBytes(Math.max(0, bytes - counted));

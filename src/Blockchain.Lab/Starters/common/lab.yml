@@ -25,7 +25,7 @@ jobs:
           path: .blockchain
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - name: Check the node
         run: |
           BUILD

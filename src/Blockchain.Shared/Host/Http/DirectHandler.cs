@@ -57,7 +57,7 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
         {
             return await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
         }
-        catch (HttpRequestException fault) when (fault.InnerException is RejectedException)
+        catch (HttpRequestException fault) when (fault.GetBaseException() is RejectedException)
         {
             throw new WrongKeyException(
                 Pin.Of(address) is null
@@ -156,7 +156,7 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
         catch (Exception fault) when (fault is HttpRequestException or SocketException or OperationCanceledException)
         {
             // A certificate that is rejected was presented.
-            return fault.InnerException is RejectedException;
+            return fault.GetBaseException() is RejectedException;
         }
     }
 

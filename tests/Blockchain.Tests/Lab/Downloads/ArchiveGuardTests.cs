@@ -62,6 +62,7 @@ public sealed class ArchiveGuardTests : DownloadFixture
 
     [Theory]
     [InlineData(300 << 20, "the submission is larger than 256 MiB.")]
+    [InlineData(0, "node.py is damaged: it does not match its declared size and checksum.")]
     [InlineData(10, "node.py is damaged: it does not match its declared size and checksum.")]
     [InlineData(5_000, "node.py is damaged: it does not match its declared size and checksum.")]
     public void The_declared_size_is_limited_and_verified(int size, string reason) =>

@@ -27,7 +27,7 @@ public sealed class YearTests : IAsyncLifetime
     public static TheoryData<int> Seeds =>
         [.. Enumerable.Range(0, int.Parse(Environment.GetEnvironmentVariable("BLOCKCHAIN_YEARS") ?? "4"))];
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _desk = await Desk.StartAsync("name,limit\nclub,9000\nann,9000\nbob,9000\ncy,9000\n");
         foreach (string name in RealAccount.Members.Append("club"))
@@ -37,7 +37,7 @@ public sealed class YearTests : IAsyncLifetime
         }
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await Task.WhenAll(_clients.Values.Select(client => client.DisposeAsync().AsTask()));
         await _desk.DisposeAsync();

@@ -15,13 +15,13 @@ public sealed class OriginTests : IAsyncLifetime
     private readonly TrackerHost _tracker = TrackerHost.Build(new TrackerOptions { Listen = "127.0.0.1:0" });
     private HostedNode _node = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _tracker.StartAsync(default);
         _node = await HostedNode.StartAsync(1, _folder.Path);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _node.DisposeAsync();
         await _tracker.DisposeAsync();

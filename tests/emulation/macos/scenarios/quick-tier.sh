@@ -12,7 +12,7 @@ export DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=0x800 DOTNET_TC_CallCount
 # run_tests PROJECT FILTER: keeps the results even if a test fails, and records a failure in $status.
 run_tests() {
     local name=${1##*/}
-    launch "$name" "$tier_seconds" on-mac dotnet test "${mac_checkout:?}/$1/bin/Release/net10.0/$name.dll" \
+    launch "$name" "$tier_seconds" on-mac dotnet test "${mac_checkout:?}/$1/bin/Release/net11.0/$name.dll" \
         --filter "$2" --results-directory "$mac_checkout/artifacts" --logger "trx;LogFileName=$name.trx"
     wait $! || status=1
     cp "$mac_checkout/artifacts/$name.trx" "$results"

@@ -204,7 +204,7 @@ public sealed class WalletCheckTests(WalletCheckTests.Nodes nodes) : IClassFixtu
 
         internal int Height { get; private set; }
 
-        public async Task InitializeAsync()
+        public async ValueTask InitializeAsync()
         {
             Short = await MineAsync(2, 1);
             Long = await MineAsync(1, await Short.HeightAsync() + 4);
@@ -215,7 +215,7 @@ public sealed class WalletCheckTests(WalletCheckTests.Nodes nodes) : IClassFixtu
             await HostedNode.UntilAsync(async () => (await Long.Api.GetInfoAsync(default)).Peers == 0, "no peers");
         }
 
-        public async Task DisposeAsync()
+        public async ValueTask DisposeAsync()
         {
             await Long.DisposeAsync();
             await Short.DisposeAsync();

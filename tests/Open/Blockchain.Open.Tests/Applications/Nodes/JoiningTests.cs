@@ -29,9 +29,9 @@ public sealed class JoiningTests : IAsyncLifetime
     private readonly TrackerHost _tracker = TrackerHost.Build(new TrackerOptions { Listen = "127.0.0.1:0" });
     private readonly ConcurrentQueue<string> _told = new();
 
-    public Task InitializeAsync() => _tracker.StartAsync(default);
+    public async ValueTask InitializeAsync() => await _tracker.StartAsync(default);
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _tracker.DisposeAsync();
         _data.Dispose();

@@ -15,9 +15,9 @@ public sealed class NodeReportTests : IAsyncLifetime
 
     private IsolatedNode B => _world.B;
 
-    public async Task InitializeAsync() => _world = await WalletWorld.StartAsync(outputs: 2);
+    public async ValueTask InitializeAsync() => _world = await WalletWorld.StartAsync(outputs: 2);
 
-    public async Task DisposeAsync() => await _world.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _world.DisposeAsync();
 
     [Fact]
     public async Task A_payment_from_a_stale_reward_is_not_called_pending()

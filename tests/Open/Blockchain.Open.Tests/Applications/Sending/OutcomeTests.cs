@@ -14,9 +14,9 @@ public sealed class OutcomeTests : IAsyncLifetime
 
     private IsolatedNode A => _world.A;
 
-    public async Task InitializeAsync() => _world = await WalletWorld.StartAsync(outputs: 2);
+    public async ValueTask InitializeAsync() => _world = await WalletWorld.StartAsync(outputs: 2);
 
-    public async Task DisposeAsync() => await _world.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _world.DisposeAsync();
 
     [Fact]
     public async Task A_forwarded_429_does_not_fail_an_unkeyed_payment()

@@ -10,9 +10,9 @@ public sealed class RepeatQuestionTests : IAsyncLifetime
 
     private IsolatedNode A => _world.A;
 
-    public async Task InitializeAsync() => _world = await WalletWorld.StartAsync(outputs: 4);
+    public async ValueTask InitializeAsync() => _world = await WalletWorld.StartAsync(outputs: 4);
 
-    public async Task DisposeAsync() => await _world.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _world.DisposeAsync();
 
     [Theory]
     [InlineData("lost request", null)]

@@ -18,9 +18,9 @@ public sealed class SendTests : IAsyncLifetime
 
     private IsolatedNode B => _world.B;
 
-    public async Task InitializeAsync() => _world = await WalletWorld.StartAsync(outputs: 2);
+    public async ValueTask InitializeAsync() => _world = await WalletWorld.StartAsync(outputs: 2);
 
-    public async Task DisposeAsync() => await _world.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _world.DisposeAsync();
 
     [Theory]
     [InlineData(false)]

@@ -6,16 +6,18 @@ using Blockchain.Tests;
 namespace Blockchain.Open.Tests.Applications.Voting;
 
 /// <summary>Voting through a real node: replaced elections, reversed ballots and mistyped names.</summary>
-public sealed class ElectionTests : IAsyncLifetime, IDisposable
+public sealed class ElectionTests : IAsyncLifetime
 {
     private readonly TemporaryFolder _data = new();
     private ScriptedChain _chain = null!;
 
-    public async Task InitializeAsync() => _chain = await ScriptedChain.StartAsync(_data.Path);
+    public async ValueTask InitializeAsync() => _chain = await ScriptedChain.StartAsync(_data.Path);
 
-    public async Task DisposeAsync() => await _chain.DisposeAsync();
-
-    public void Dispose() => _data.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _chain.DisposeAsync();
+        _data.Dispose();
+    }
 
     [Theory]
     [InlineData(false, "was never opened")]

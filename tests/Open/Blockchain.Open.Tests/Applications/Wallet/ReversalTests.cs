@@ -14,7 +14,7 @@ using Blockchain.Tests;
 namespace Blockchain.Open.Tests.Applications.Wallet;
 
 /// <summary>What wallets say about a transfer that a reorganization removes.</summary>
-public sealed class ReversalTests : IAsyncLifetime, IDisposable
+public sealed class ReversalTests : IAsyncLifetime
 {
     private const int Funded = 4;
     private readonly TemporaryFolder _data = new();
@@ -27,7 +27,7 @@ public sealed class ReversalTests : IAsyncLifetime, IDisposable
 
     private OutboxContext Log => new(_data.Path, _warnings.Add);
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _chain = await ScriptedChain.StartAsync(_data.Path);
         _alice = OwnerKeys.AddNew(Wallets, "alice", null);
@@ -40,9 +40,11 @@ public sealed class ReversalTests : IAsyncLifetime, IDisposable
         _funding = await _chain.MineAsync(Pay(miner, reward.Transactions[0], _alice.Address));
     }
 
-    public async Task DisposeAsync() => await _chain.DisposeAsync();
-
-    public void Dispose() => _data.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _chain.DisposeAsync();
+        _data.Dispose();
+    }
 
     [Slow]
     [Fact]

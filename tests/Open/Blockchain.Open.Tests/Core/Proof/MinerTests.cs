@@ -14,7 +14,7 @@ public sealed class MinerTests
     [MemberData(nameof(Paths))]
     public void The_nonces_of_real_blocks_are_found_where_they_are(MinerPath path)
     {
-        foreach (string name in RealBlocks.All.Select(row => (string)row[0]))
+        foreach (string name in RealBlocks.All.Select(row => row.Data.Item1))
         {
             Header block = RealBlocks.Named(name);
             Header template = block with { Nonce = 0 };

@@ -21,9 +21,9 @@ public sealed class TrackerTests : IAsyncLifetime
     private readonly TrackerHost _tracker = TrackerHost.Build(
         new TrackerOptions { Listen = "127.0.0.1:0", Silence = NodeLimits.ShortestSilence });
 
-    public Task InitializeAsync() => _tracker.StartAsync(CancellationToken.None);
+    public async ValueTask InitializeAsync() => await _tracker.StartAsync(CancellationToken.None);
 
-    public async Task DisposeAsync() => await _tracker.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _tracker.DisposeAsync();
 
     [Fact]
     public async Task Every_change_is_pushed_to_the_members_of_the_same_network_only()
