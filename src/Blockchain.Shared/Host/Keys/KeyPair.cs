@@ -46,8 +46,9 @@ public sealed class KeyPair : IDisposable
             ecdsa.ImportFromPem(pem);
             ECParameters parameters = ecdsa.ExportParameters(includePrivateParameters: true);
             bool otherCurve = parameters.Curve.Oid.Value is { } oid && oid != CurveOid;
+            bool isValid = !otherCurve && ecdsa.KeySize == KeyBits && IsPair(parameters);
             CryptographicOperations.ZeroMemory(parameters.D);
-            if (!otherCurve && ecdsa.KeySize == KeyBits)
+            if (isValid)
             {
                 return new KeyPair(ecdsa);
             }
@@ -150,6 +151,14 @@ public sealed class KeyPair : IDisposable
 
     // Windows has TLS only with keys from a key store; a PFX file puts them there until the certificate is disposed of
     // (dotnet/runtime#23749).
+    // An import does not compare the two halves, so a damaged key would sign without any signature being valid.
+    private static bool IsPair(ECParameters key)
+    {
+        using ECDsa derived = PlatformEcdsa.Create(key with { Curve = ECCurve.NamedCurves.nistP256, Q = default });
+        ECPoint point = derived.ExportParameters(includePrivateParameters: false).Q;
+        return point.X.SequenceEqual(key.Q.X) && point.Y.SequenceEqual(key.Q.Y);
+    }
+
     private X509Certificate2 Certify()
     {
         CertificateRequest request = new("CN=blockchain", _ecdsa, HashAlgorithmName.SHA256);
