@@ -66,7 +66,7 @@ internal static class BenchCommand
         "DIR", null, Texts.Path);
 
     private static readonly Setting<string?> Against = new(
-        "--against", "Compare with another built checkout of this project, older or newer, or with a program file, "
+        "--against", "Compare with another checkout that is built for this version of .NET, or with a program file, "
             + "such as its artifacts/native/blockchain.",
         "DIR", null, Texts.Path);
 

@@ -16,7 +16,7 @@ internal static class ReleasedProgram
     /// <returns>The path of the release's blockchain.dll.</returns>
     public static async Task<string> BuildAsync()
     {
-        string folder = Path.GetFullPath(Path.Combine(Cache, "blockchain", "releases", Commit));
+        string folder = Path.GetFullPath(Path.Combine(Cache, "blockchain", "releases", $"{Commit}-net11"));
         await CachedBuild.EnsureAsync(folder, async output =>
         {
             using TempFolder source = new();

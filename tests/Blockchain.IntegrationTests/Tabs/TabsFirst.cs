@@ -1,7 +1,6 @@
+using Blockchain.WebTests.Support;
 using Xunit.Sdk;
 using Xunit.v3;
-
-using Blockchain.WebTests.Support;
 
 [assembly: TestCollectionOrderer(typeof(Blockchain.IntegrationTests.Tabs.TabsFirst))]
 

@@ -26,6 +26,10 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           dotnet-version: 11.0.x
+      - uses: actions/setup-node@v6
+        if: hashFiles('node.js') != ''
+        with:
+          node-version: 26
       - name: Check the node
         run: |
           BUILD
