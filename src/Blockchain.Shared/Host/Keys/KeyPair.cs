@@ -149,8 +149,6 @@ public sealed class KeyPair : IDisposable
         }
     }
 
-    // Windows has TLS only with keys from a key store; a PFX file puts them there until the certificate is disposed of
-    // (dotnet/runtime#23749).
     // An import does not compare the two halves, so a damaged key would sign without any signature being valid.
     private static bool IsPair(ECParameters key)
     {
@@ -159,6 +157,8 @@ public sealed class KeyPair : IDisposable
         return point.X.SequenceEqual(key.Q.X) && point.Y.SequenceEqual(key.Q.Y);
     }
 
+    // Windows has TLS only with keys from a key store; a PFX file puts them there until the certificate is disposed of
+    // (dotnet/runtime#23749).
     private X509Certificate2 Certify()
     {
         CertificateRequest request = new("CN=blockchain", _ecdsa, HashAlgorithmName.SHA256);
