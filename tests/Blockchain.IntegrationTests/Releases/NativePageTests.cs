@@ -31,7 +31,7 @@ public sealed class NativePageTests(Chromium browser)
             (PageOf("worlds?seed=17"), ".diagram .turn"),
             (PageOf("work"), ".mined"),
             (PageOf("work?block=1"), "text=previous block"),
-            (new Uri($"{bankUrl}/scalar"), "text=/accounts"),
+            (new Uri($"{bankUrl}/scalar"), "text=LedgerEndpoints"),
         ];
 
         foreach ((Uri page, string selector) in pages)

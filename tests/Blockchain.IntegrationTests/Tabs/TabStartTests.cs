@@ -38,7 +38,7 @@ public sealed class TabStartTests(Chromium browser)
     }
 
     [TabFact]
-    public async Task A_browser_without_WebAssembly_or_SIMD_is_told_the_requirements()
+    public async Task A_browser_without_current_WebAssembly_is_told_the_requirements()
     {
         await using WebBank bank = await WebBank.CreateAsync();
         foreach (string defect in (string[])["delete globalThis.WebAssembly", "WebAssembly.validate = () => false"])
@@ -49,7 +49,7 @@ public sealed class TabStartTests(Chromium browser)
 
             await phone.Page.GotoAsync(bank.Link);
 
-            await phone.SeeAsync("iOS 16.4 or later, and Lockdown Mode must be off");
+            await phone.SeeAsync("iOS 18.4 or later, and Lockdown Mode must be off");
             await phone.Page.WaitForLoadStateAsync(Microsoft.Playwright.LoadState.NetworkIdle);
             phone.Page.Workers.Should().BeEmpty();
             phone.Page.Url.Should().Be(bank.Link, "the link can still be copied to another browser");

@@ -1,10 +1,8 @@
 // Explains why the page cannot start. This is not a module: it has to run in old browsers, and behind a proxy for which
 // the bank refuses modules, because only their requests have an Origin header.
 
-/** A module with one SIMD instruction, the last feature of the .NET runtime that Safari gained. */
-const SIMD = [
-    0, 97, 115, 109, 1, 0, 0, 0, 1, 5, 1, 96, 0, 1, 123, 3, 2, 1, 0, 10, 10, 1, 8, 0, 65, 0, 253, 15, 253, 98, 11,
-];
+/** A module with one function type, which takes a SIMD vector and an exception reference. .NET needs both features. */
+const PROBE = [0, 97, 115, 109, 1, 0, 0, 0, 1, 6, 1, 96, 2, 123, 105, 0];
 
 /** Replaces the start screen. @param {string} title @param {string} text */
 function refuse(title, text) {
@@ -16,9 +14,9 @@ function refuse(title, text) {
     }
 }
 
-if (typeof WebAssembly !== "object" || !("Exception" in WebAssembly) || !WebAssembly.validate(new Uint8Array(SIMD))) {
+if (typeof WebAssembly !== "object" || !WebAssembly.validate(new Uint8Array(PROBE))) {
     refuse("This browser cannot run your account", "It needs WebAssembly, as in a current Chrome or Firefox, or Safari "
-        + "16.4. On an iPhone or iPad, every browser needs iOS 16.4 or later, and Lockdown Mode must be off for this "
+        + "18.4. On an iPhone or iPad, every browser needs iOS 18.4 or later, and Lockdown Mode must be off for this "
         + "site. You can also open your link on another device.");
 }
 

@@ -16,7 +16,7 @@ const REASONS = {
         + `before you leave, and restore it if your account is gone. ${RETRY}`, "Start again"],
     download: ["The download did not finish", "Try again in a moment.", "Try again"],
     failed: ["The client could not run", "This page needs a current browser with WebAssembly, and free memory. Close "
-        + `other tabs and apps. An iPhone or iPad needs iOS 16.4 or later, with Lockdown Mode off. ${RETRY}`,
+        + `other tabs and apps. An iPhone or iPad needs iOS 18.4 or later, with Lockdown Mode off. ${RETRY}`,
     "Try again"],
 };
 

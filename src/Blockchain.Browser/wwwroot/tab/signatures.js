@@ -14,6 +14,11 @@ const MAX_IN_FLIGHT = 64;
 /** Importing a key costs more than a verification. @type {Map<string, Promise<CryptoKey | null>>} */
 const keys = new Map();
 
+// The loader of the .NET runtime refuses to run unless this has the type "object", although it does not use it.
+if (!crypto.subtle) {
+    Object.defineProperty(crypto, "subtle", { value: null });
+}
+
 /** Plain HTTP has no WebCrypto. */
 export const isAvailable = () => Boolean(crypto.subtle);
 

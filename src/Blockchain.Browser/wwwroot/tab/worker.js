@@ -1,10 +1,13 @@
 // Runs the client in a Web Worker, where it neither blocks the page nor has its timers throttled.
+
+// This one must run before the runtime's loader.
+import { isAvailable, verify } from "./signatures.js";
+
 import { BUNDLE, BUNDLED, WASM_BYTES } from "../_framework/bundle.js";
 import { dotnet } from "../_framework/dotnet.js";
 import { DownloadError, fetchFile } from "./download.js";
 import { Folder, ROOT } from "./folder.js";
 import { sha256 } from "./sha256.js";
-import { isAvailable, verify } from "./signatures.js";
 import { Store, StoreError } from "./store.js";
 
 // The store needs these. Naming them here saves a round trip.
