@@ -145,7 +145,7 @@ const createRuntime = () => new Promise((resolve, reject) => {
 
     /** @param {string} _type @param {string} name */
     const locate = (_type, name) => assetUrl(name);
-    dotnet.withOnConfigLoaded(onConfigLoaded).withResourceLoader(locate).create().then(resolve, reject);
+    dotnet.withModuleConfig({ onConfigLoaded }).withResourceLoader(locate).create().then(resolve, reject);
 });
 
 /** The page's first message has the contents of client.json.
