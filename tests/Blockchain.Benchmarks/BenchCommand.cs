@@ -167,11 +167,6 @@ internal static class BenchCommand
             + "for this many virtual minutes.",
         "N", null, Texts.Number(1, 240));
 
-    private static readonly Option<bool> Upgraded = new("--upgraded")
-    {
-        Description = "Compare plain transfers on a format 3 ledger with those on a format 2 ledger.",
-    };
-
     private static readonly Option<bool> Logging = new("--logging")
     {
         Description = "Compare throughput at the log level in use with that at warning level.",
@@ -201,7 +196,6 @@ internal static class BenchCommand
             scripts/bench --clients 3 --against ../older
             scripts/bench --clients 3 --native --against .
             scripts/bench --clients 3 --tls
-            scripts/bench --clients 3 --upgraded
             scripts/bench --class 30 --against ../older
             scripts/bench --class 30 --peers postgres
             scripts/bench --class 256 --simulate 1
@@ -234,7 +228,7 @@ internal static class BenchCommand
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
                 Phones.Option, HallCommand.Sizes.Option, HallCommand.Screenshots.Option,
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option, Import.Option,
-                Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging,
+                Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Logging,
                 Tabs.Option, RoundTrip.Option, Bursts.Option, Minutes.Option, Newcomer.Option, Callers.Option, Quick,
                 Program.Option, Native, Json, WalletRun.Blocks.Option, SignerRun.Count.Option, RepeatedRun.Count.Option,
                 PreviewRun.Rows.Option, BackupCost.Option, .. JoinCommand.Options,
@@ -277,7 +271,7 @@ internal static class BenchCommand
         [
             (isPow, "--pow"), (isGrowth, "--growth"), (isTls, "--tls"), (isStranger, "--stranger"),
             (downloads > 0, "--downloads"), (behind > 0, "--newcomer"), (join is not null, "--join"),
-            (isRecovery, "--recovery"), (backup > 0, "--backup"), (options.Upgraded, "--upgraded"),
+            (isRecovery, "--recovery"), (backup > 0, "--backup"),
             (options.Logging, "--logging"), (imported > 0, "--import"), (entries > 0, "--page"),
             (deposits > 0, "--deposits"), (rows > 0, "--list"), (members > 0 && distance is null, "--class"),
             (distance is not null, "--distance"), (tabs > 0, "--tabs"), (mined > 0, "--wallet"),
@@ -288,7 +282,7 @@ internal static class BenchCommand
         RefuseCombination(settings, kinds);
         ChooseProgram(settings, isInProcess: isPow || isGrowth || slowdown > 0 || keys > 0);
         Checkout? other = settings.Read(Against) is { } folder ? Checkout.At(folder)
-            : isTls || options.Upgraded || options.Logging ? Checkout.Own : null;
+            : isTls || options.Logging ? Checkout.Own : null;
         settings.ThrowIfFaulty();
         if (isPow || keys > 0)
         {
@@ -361,7 +355,6 @@ internal static class BenchCommand
         {
             ComparisonResult result = await new Comparison(options, number, other, Tell).RunAsync(cancellation);
             foreach (string line in asJson ? [result.ToJson()]
-                : options.Upgraded ? result.Lines("format 3", "format 2")
                 : options.Logging ? result.Lines("this level", "warning")
                 : options.Tls ? result.Lines("TLS", "plain") : result.Lines("here", "there"))
             {
@@ -498,7 +491,7 @@ internal static class BenchCommand
         TimeSpan seconds = !hasCallers || settings.IsGiven(Seconds) ? settings.Read(Seconds) : TimeSpan.FromSeconds(1);
         return new(
             data, seconds, settings.Read(Rounds), settings.Read(Peers) == "postgres", context.LogLevel,
-            settings.Read(Tls), settings.Read(Upgraded), settings.Read(Logging));
+            settings.Read(Tls), settings.Read(Logging));
     }
 
     private static void ChooseProgram(SettingsReader settings, bool isInProcess)

@@ -138,7 +138,7 @@ internal static class AdminCommands
         [
             $"state      {status.State}{(reason is null ? "" : $": {reason}")}",
             $"version    {status.Version}",
-            $"ledger     {status.Blocks} blocks, view {status.Epoch}, format {status.Format}",
+            $"ledger     {status.Blocks} blocks, view {status.Epoch}",
             $"admission  {(status.AdmissionOpen ? "open" : "closed")}, opening deposit {status.Deposit}",
             $"lock       {(status.LockHolder is { } holder ? $"held by {holder}" : "free")}",
             $"awaited    {string.Join(", ", status.Awaited.DefaultIfEmpty("none"))}",

@@ -171,12 +171,7 @@ internal sealed class BankAdmin(
     }
 
     /// <inheritdoc/>
-    public Task<UpgradeDto> UpgradeAsync(bool confirm, CancellationToken cancellationToken) =>
-        UpgradeToAsync(Block.BookkeepingFormat, confirm, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<UpgradeDto> UpgradeToAsync(int format, bool confirm, CancellationToken cancellationToken) =>
-        _books.UpgradeAsync(format, confirm, cancellationToken);
+    public Task<UpgradeDto> UpgradeAsync(CancellationToken cancellationToken) => _books.UpgradeAsync(cancellationToken);
 
     /// <inheritdoc/>
     public Task<FinalizedDto> FinalizeAsync(string date, string? tz, CancellationToken cancellationToken) =>

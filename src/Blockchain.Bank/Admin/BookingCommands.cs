@@ -14,15 +14,12 @@ internal static class BookingCommands
     private const string AllowSimilar = QuestionPolicy.SimilarOption;
     private const string Strict = QuestionPolicy.StrictOption;
 
-    private static readonly AdminParameter LockOut =
-        new(Yes, "Accept locking out old clients if the ledger moves to a newer format.");
-
     private static readonly AdminParameter NeverAsk = new(Strict, "Never ask, even at a terminal.");
 
     private static readonly AdminParameter[] AnyBooking =
     [
         new(DryRun, "Show what would be booked, and change nothing."),
-        new(Yes, "Accept the input as it is read, and locking out old clients. It books no held row."),
+        new(Yes, "Accept the input as it is read. It books no held row."),
         NeverAsk,
     ];
 
@@ -78,7 +75,7 @@ internal static class BookingCommands
     [
         AdminParameter.Account,
         NeverAsk,
-        new(Yes, "Close it even if that leaves a collection unpaid, an account unguarded or old clients locked out."),
+        new(Yes, "Close it even if that leaves a collection unpaid or an account unguarded."),
     ];
 
     public static IReadOnlyList<AdminCommand> All { get; } =
@@ -95,14 +92,13 @@ internal static class BookingCommands
             Effect = AdminEffect.SeveralSteps,
             OtherForm = DepositList,
         },
-        new("limit", [AdminParameter.Account, new("AMOUNT", "The credit limit; 0 for none."), LockOut], "bob 100",
+        new("limit", [AdminParameter.Account, new("AMOUNT", "The credit limit; 0 for none.")], "bob 100",
             "Sets an account's credit limit to AMOUNT.", Limit),
         new("close", Closing, "bob", "Permanently closes an account whose balance is zero.", Close)
         {
             Effect = AdminEffect.SeveralSteps,
         },
-        new("upgrade", [new("--format 3|4", "The ledger format to move to; 3 if omitted."), LockOut], "",
-            "Moves the ledger to format 3 or 4; --yes accepts locking out old clients.", Upgrade),
+        new("upgrade", [], "", "Upgrades an older ledger now, instead of at the bank's first write.", Upgrade),
     ];
 
     public static string Place(BookingDto result) => result.Block is { } index ? $"block {index}" : "unchanged";
@@ -166,7 +162,7 @@ internal static class BookingCommands
         ThrowIfInvalid(FieldText.ParseAmount(amount.Text, out _, allowZero: true));
         return async (bank, cancel) =>
         {
-            BookingDto result = await bank.SetLimitAsync(new(name.Text, amount.Text, arguments.Has(Yes)), cancel);
+            BookingDto result = await bank.SetLimitAsync(new(name.Text, amount.Text), cancel);
             return new(
                 result, $"{result.Name} has a credit limit of {result.CreditLimit}   {Place(result)}",
                 $"balance {result.Balance}");
@@ -182,19 +178,11 @@ internal static class BookingCommands
             : null;
     }
 
-    private static AdminAction? Upgrade(AdminLine line)
+    private static AdminAction? Upgrade(AdminLine line) => line.Read().Values is not [] ? null : async (bank, cancel) =>
     {
-        Arguments arguments = line.Read();
-        int format = arguments["--format"] switch { null or "3" => 3, "4" => 4, _ => 0 };
-        return arguments.Values is not [] || format == 0 ? null : async (bank, cancel) =>
-        {
-            UpgradeDto result = await bank.UpgradeToAsync(format, arguments.Has(Yes), cancel);
-            return result.Format >= format
-                ? new(result, $"the ledger {(result.Changed ? "now" : "already")} has format {result.Format}")
-                : throw new CliException(
-                    ExitCode.Failed, $"the ledger has format {result.Format}. Upgrade the running bank first.");
-        };
-    }
+        UpgradeDto result = await bank.UpgradeAsync(cancel);
+        return new(result, $"the ledger is {(result.Changed ? "now" : "already")} up to date");
+    };
 
     public static void ThrowIfInvalid(string? error)
     {

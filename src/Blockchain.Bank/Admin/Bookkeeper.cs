@@ -79,26 +79,30 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         return _orders.RunAsync(
             bank => find(bank, body.Account) is var account && account.CreditLimit == limit && !account.IsClosed
                 ? KeepLimit(bank, account)
-                : Book(bank, new OperatorOrder.Limit(account.Id, limit), body.Confirm),
+                : Book(bank, new OperatorOrder.Limit(account.Id, limit)),
             cancel);
     }
 
     public Task<BookingDto> CloseAsync(CloseBody body, CancellationToken cancel) =>
         _orders.RunAsync(bank => Close(bank, body), cancel);
 
-    public Task<UpgradeDto> UpgradeAsync(int format, bool confirm, CancellationToken cancel)
+    /// <summary>A bank upgrades an older ledger with its first view. This ends the wait of an idle one.</summary>
+    public Task<UpgradeDto> UpgradeAsync(CancellationToken cancel)
     {
-        ThrowIfInvalid(format is Block.BookkeepingFormat or Block.MandateFormat ? null : "the format must be 3 or 4.");
-        return _orders.RunAsync(
-            bank =>
+        bool wasOlder = false;
+        return _orders.RunAsync(Upgrade, cancel);
+
+        UpgradeDto? Upgrade(BankProcess bank)
+        {
+            if (bank.Ledger.Format == Block.NewestFormat)
             {
-                FormatGuard.RequireConfirmation(bank, (byte)format, confirm);
-                bool isDue = bank.Ledger.Format < format;
-                return !isDue || _orders.TryAppend(bank, new BankInput.Book(Order: null) { Format = (byte)format })
-                    ? new UpgradeDto(bank.Ledger.Format, isDue)
-                    : null;
-            },
-            cancel);
+                return new UpgradeDto(bank.Ledger.Format, wasOlder);
+            }
+
+            wasOlder = true;
+            _orders.TryAppend(bank, new BankInput.OperatorWaiting());
+            return null;
+        }
     }
 
     private static DepositRequest Read(DepositBody body)
@@ -139,12 +143,6 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         account.Id, account.Name, Changed: false, Block: null, Txid: null, account.Balance.ToString(),
         account.CreditLimit.ToString(), account.IsClosed);
 
-    private static void Require(BankProcess bank, OperatorOrder order, bool isConfirmed)
-    {
-        ThrowIfRefused(DepositCheck.FindFault(bank.Ledger, order));
-        FormatGuard.RequireConfirmation(bank, order.Format, isConfirmed);
-    }
-
     private static void ThrowIfRefused((string Type, string Message)? refusal)
     {
         if (refusal is var (type, message))
@@ -180,13 +178,12 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         OperatorOrder.Deposit order = request.To(account);
         if (body.DryRun)
         {
-            FormatGuard.RequireConfirmation(bank, order.Format, body.Confirm);
             Money after = new(account.Balance.Minor + order.Amount.Minor);
             note = order.Key is "" ? $"{note} {DescribeLatest(bank, account, order.Amount)}".TrimStart() : note;
             return Unchanged(account) with { Balance = after.ToString(), DryRun = true, Note = note };
         }
 
-        return Book(bank, order, body.Confirm) is { } booked ? booked with { Note = note } : null;
+        return Book(bank, order) is { } booked ? booked with { Note = note } : null;
     }
 
     private BookingDto? Close(BankProcess bank, CloseBody body)
@@ -199,7 +196,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
             return current;
         }
 
-        Require(bank, order, body.Confirm);
+        ThrowIfRefused(DepositCheck.FindFault(bank.Ledger, order));
         BookingDto plan = WithConsequences(current with { DryRun = true }, bank.Ledger);
         if (body.DryRun)
         {
@@ -213,7 +210,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
             throw OrderRunner.Conflict("confirmation-required", string.Join("\n  ", [summary, .. questions]));
         }
 
-        return Book(bank, order, body.Confirm) is { } closed ? WithConsequences(closed, bank.Ledger) : null;
+        return Book(bank, order) is { } closed ? WithConsequences(closed, bank.Ledger) : null;
     }
 
     private DepositBatchDto? BookTogether(BankProcess bank, List<OperatorOrder.Deposit> orders)
@@ -242,9 +239,9 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         return null;
     }
 
-    private BookingDto? Book(BankProcess bank, OperatorOrder order, bool isConfirmed)
+    private BookingDto? Book(BankProcess bank, OperatorOrder order)
     {
-        Require(bank, order, isConfirmed);
+        ThrowIfRefused(DepositCheck.FindFault(bank.Ledger, order));
         long index = bank.Ledger.Count;
         return _orders.TryAppend(bank, new BankInput.Book(order)) ? Report(bank, order, index) : null;
     }

@@ -44,8 +44,7 @@ internal sealed class DepositBatcher
             return null;
         }
 
-        OperatorOrder.Deposit order = request.To(account);
-        return request.Body.Confirm || FormatGuard.FindObjection(bank, order.Format) is null ? order : null;
+        return request.To(account);
     }
 
     private void Index(IReadOnlyList<Transfer> deposits)

@@ -24,7 +24,7 @@ internal sealed class DepositCommand(Arguments arguments, Money amount, AdminCon
         BookingCommands.ThrowIfInvalid(FieldText.ParseAmount(text.Text, out Money amount)
             ?? arguments.CheckAmountEnds(1)?.Message ?? badMemo?.Message ?? FieldText.CheckMemo(memo)
             ?? FieldText.CheckKey(key));
-        DepositBody deposit = new(name.Text, text.Text, memo, key, arguments.Has(QuestionPolicy.YesOption))
+        DepositBody deposit = new(name.Text, text.Text, memo, key)
         {
             AllowSimilar = arguments.Has(QuestionPolicy.SimilarOption),
             Date = date,

@@ -9,9 +9,7 @@ namespace Blockchain.Bank.Admin;
 /// <param name="Rows">Those that could be read and have an account.</param>
 /// <param name="Findings">The errors, questions and notes that checking its rows has added.</param>
 /// <param name="Balances">Their sum before the list is booked.</param>
-/// <param name="Objection">Why the list would lock out older clients; null if it would not.</param>
-internal sealed record DepositPlan(
-    AmountList List, List<DepositRowDto> Rows, ListChecker Findings, Money Balances, string? Objection)
+internal sealed record DepositPlan(AmountList List, List<DepositRowDto> Rows, ListChecker Findings, Money Balances)
 {
     public static ListErrors Errors { get; } = new("nothing was deposited");
 
@@ -47,8 +45,7 @@ internal sealed record DepositPlan(
         string[] questions = ListErrors.Lines(Findings.Questions.Concat(List.Questions));
         decimal total = Rows.Sum(row => decimal.Parse(row.Amount, CultureInfo.InvariantCulture));
         return new DepositListDto(
-            DryRun: true, [.. Rows], total.ToString("0.00", CultureInfo.InvariantCulture), notes,
-            Objection is null ? questions : [.. questions, Objection])
+            DryRun: true, [.. Rows], total.ToString("0.00", CultureInfo.InvariantCulture), notes, questions)
         {
             Remarks = List.Columns.RemarkLines,
         };

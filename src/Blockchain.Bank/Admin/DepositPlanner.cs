@@ -26,7 +26,6 @@ internal sealed class DepositPlanner
     private readonly List<(int Line, string Text)> _reversals = [];
     private readonly Dictionary<int, string> _closed = [];
     private List<DepositRowDto> _rows = [];
-    private byte _format;
 
     private DepositPlanner(Transfer[] earlier, DateOnly? date, DepositListBody body)
     {
@@ -76,9 +75,8 @@ internal sealed class DepositPlanner
         ];
         planner.Decide(blocks, holds.Where(hold => !accepted.Contains(hold.Line)));
         planner.RefuseClosedAccounts();
-        (Money balances, string? objection) = await service.ReadAsync(
-            bank => (bank.Ledger.Total, FormatGuard.FindObjection(bank, planner._format)), cancel);
-        DepositPlan plan = new(list, planner._rows, planner._checker, balances, objection)
+        Money balances = await service.ReadAsync(bank => bank.Ledger.Total, cancel);
+        DepositPlan plan = new(list, planner._rows, planner._checker, balances)
         {
             Holds = holds,
             Repeats = [.. certain.Select(each => each.Row.Line)],
@@ -191,10 +189,6 @@ internal sealed class DepositPlanner
         if (result == RowResult.New && mayBeHeld)
         {
             _closed[row.Line] = check.Refusal!.Value.Message;
-        }
-        else if (result == RowResult.New)
-        {
-            _format = Math.Max(_format, order.Format);
         }
 
         if (result == RowResult.New && order.ValueDate is { } day)

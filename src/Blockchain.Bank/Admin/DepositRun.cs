@@ -10,7 +10,7 @@ internal sealed class DepositRun(IBankAdmin bank, WriteAttempt attempt, bool isC
 {
     private const int MaxFutileChecks = 20;
 
-    private readonly DepositSender _sender = new(bank, attempt, isConfirmed);
+    private readonly DepositSender _sender = new(bank, attempt);
     private readonly Dictionary<int, DepositRowDto> _sent = [];
 
     /// <param name="plan">The result of checking the list.</param>

@@ -5,7 +5,7 @@ using Blockchain.Host.Http;
 namespace Blockchain.Bank.Admin;
 
 /// <summary>Sends the rows of a checked deposit list to the bank, in order.</summary>
-internal sealed class DepositSender(IBankAdmin bank, WriteAttempt attempt, bool isConfirmed)
+internal sealed class DepositSender(IBankAdmin bank, WriteAttempt attempt)
 {
     /// <summary>The type of the refusal of a batch whose list was checked before another deposit.</summary>
     public const string Overtaken = "deposited-meanwhile";
@@ -67,5 +67,5 @@ internal sealed class DepositSender(IBankAdmin bank, WriteAttempt attempt, bool 
 
     // The check of the list has dealt with similar keys.
     private DepositBody BodyOf(DepositRowDto row) =>
-        new(row.Name, row.Amount, row.Memo, row.Key, isConfirmed) { AllowSimilar = true, Date = row.Date };
+        new(row.Name, row.Amount, row.Memo, row.Key) { AllowSimilar = true, Date = row.Date };
 }

@@ -17,12 +17,9 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
     private static readonly ListErrors Errors = new("nothing was imported");
     private readonly OrderRunner _orders = new(service);
 
-    public Task<ImportDto> ImportAsync(ImportBody body, CancellationToken cancel) =>
-        ImportAsync(body, acceptsWarnings: body.Confirm, cancel);
-
-    /// <summary>For the treasurer's page, which has shown the warnings. It locks out no client.</summary>
+    /// <summary>For the treasurer's page, which has shown the warnings.</summary>
     public Task<ImportDto> ImportReviewedAsync(SheetBody body, CancellationToken cancellationToken) => ImportAsync(
-        new ImportBody(body.File) { Options = body.Options with { IsFromPage = true } }, acceptsWarnings: true,
+        new ImportBody(body.File, Confirm: true) { Options = body.Options with { IsFromPage = true } },
         cancellationToken);
 
     /// <summary>A dry run for the treasurer's page.</summary>
@@ -34,49 +31,32 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
             return new MemberReview(PageFindings.OfConflicts(list.Columns), []);
         }
 
-        (Snapshot before, ImportPlan plan) = await PlanAsync(list, isFromPage: true, cancellationToken);
+        ImportPlan plan = await PlanAsync(list, isFromPage: true, cancellationToken);
         bool adds = plan.Members.Any(member => member.Existing is null);
         (int, string)[] allowances = LacksAllowances(list)
             ? [(0, "no dues can be collected without an allowance. Later, only the member can add one.")]
             : [];
         return new MemberReview(
-            PageFindings.Of(
-                plan.Errors, adds ? list.Questions.Concat(allowances) : [], list.Notes, list.Columns,
-                locksOut: adds && before.Objections is not []),
+            PageFindings.Of(plan.Errors, adds ? list.Questions.Concat(allowances) : [], list.Notes, list.Columns),
             [.. plan.Members.Select(member => Describe(member, isDryRun: true))]);
     }
 
-    private async Task<(Snapshot, ImportPlan)> PlanAsync(MemberList list, bool isFromPage, CancellationToken cancel)
-    {
-        OrderRunner.RequireEncryption(service);
-        Snapshot before = await _orders.RunAsync(TakeSnapshot, cancel);
-        if (list.Closing?.BankKey == before.BankKey)
-        {
-            throw OrderRunner.Conflict(
-                "refused",
-                "this bank still has the key of the ledger that the list closes, so nothing was imported. Start "
-                    + "the successor in a new bank folder, without the old bank.key.");
-        }
-
-        return (before, new ImportPlan(list, await WithOpeningsAsync(before.Accounts, list, cancel), isFromPage));
-    }
-
-    private async Task<ImportDto> ImportAsync(ImportBody body, bool acceptsWarnings, CancellationToken cancel)
+    public async Task<ImportDto> ImportAsync(ImportBody body, CancellationToken cancel)
     {
         MemberList list = Errors.Parse(() => MemberList.Parse(body.File, body.Options ?? ListOptions.None));
         while (true)
         {
-            (Snapshot before, ImportPlan plan) = await PlanAsync(list, body.Options?.IsFromPage == true, cancel);
+            ImportPlan plan = await PlanAsync(list, body.Options?.IsFromPage == true, cancel);
             Errors.ThrowIfAny(plan.Errors);
             PlannedMember[] added = [.. plan.Members.Where(member => member.Existing is null)];
-            string[] warnings = added.Length == 0 ? [] : [.. ListErrors.Lines(list.Questions), .. before.Objections];
+            string[] warnings = added.Length == 0 ? [] : ListErrors.Lines(list.Questions);
             string? folder = null;
             if (!body.DryRun)
             {
-                Errors.ThrowIfUnconfirmed(warnings, acceptsWarnings);
+                Errors.ThrowIfUnconfirmed(warnings, body.Confirm);
                 InvitationSource invite = await invitations.ForLedgerAsync(service.LedgerId, cancel);
                 ImportedAccount[] signed = await OnOwnThreadAsync(() => Sign(added, invite, cancel));
-                if (signed.Length > 0 && !await TryAppendAsync(signed, body.Confirm, cancel))
+                if (signed.Length > 0 && !await TryAppendAsync(signed, cancel))
                 {
                     continue;
                 }
@@ -95,6 +75,21 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
         }
     }
 
+    private async Task<ImportPlan> PlanAsync(MemberList list, bool isFromPage, CancellationToken cancel)
+    {
+        OrderRunner.RequireEncryption(service);
+        Snapshot before = await _orders.RunAsync(TakeSnapshot, cancel);
+        if (list.Closing?.BankKey == before.BankKey)
+        {
+            throw OrderRunner.Conflict(
+                "refused",
+                "this bank still has the key of the ledger that the list closes, so nothing was imported. Start "
+                    + "the successor in a new bank folder, without the old bank.key.");
+        }
+
+        return new ImportPlan(list, await WithOpeningsAsync(before.Accounts, list, cancel), isFromPage);
+    }
+
     private static bool LacksAllowances(MemberList list) => list.Rows.All(row => row.Allowance is null);
 
     private static string[] NoteMissingAllowances(MemberList list, PlannedMember[] added) =>
@@ -108,7 +103,6 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
             .. bank.Ledger.Accounts.Select(
                 each => new KnownAccount(each.Id, each.Name, each.IsClosed, each.IsManaged, each.ReinvitedAfter)),
         ],
-        FormatGuard.FindObjection(bank, Block.MandateFormat) is { } objection ? [objection] : [],
         BankKeyHash.Of(bank.Ledger.BankKey));
 
     // Seconds of work on the thread pool would delay the event loop, which runs there too.
@@ -156,7 +150,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
     ];
 
     /// <returns>False if an account was opened meanwhile, so that the signed numbers are out of date.</returns>
-    private async Task<bool> TryAppendAsync(ImportedAccount[] accounts, bool isConfirmed, CancellationToken cancel)
+    private async Task<bool> TryAppendAsync(ImportedAccount[] accounts, CancellationToken cancel)
     {
         ImportedAccount[] appended = await _orders.RunAsync(Append, cancel);
         return appended.Length > 0;
@@ -174,7 +168,6 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
                     "refused", "the balances and limits add up to more than a ledger can hold. Nothing was imported.");
             }
 
-            FormatGuard.RequireConfirmation(bank, Block.MandateFormat, isConfirmed);
             if (!_orders.TryAppend(bank, new BankInput.Import(accounts)))
             {
                 return null;
@@ -213,6 +206,5 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
         }
     }
 
-    /// <param name="Objections">Why the move to format 4 needs confirmation.</param>
-    private sealed record Snapshot(KnownAccount[] Accounts, string[] Objections, string BankKey);
+    private sealed record Snapshot(KnownAccount[] Accounts, string BankKey);
 }

@@ -24,8 +24,7 @@ internal static class MoneyBooks
         ILookup<int, int> payers = ledger.Accounts.Where(each => !each.IsClosed)
             .SelectMany(each => each.Mandate.Allowances.Keys).ToLookup(collector => collector);
         return new MoneyBook(
-            CountDeposits(ledger), ValueOf(ledger.Total),
-            FormatGuard.FindObjection(bank, Block.MandateFormat) is not null, DerivedKeys.DateOf(bank.WallMs),
+            CountDeposits(ledger), ValueOf(ledger.Total), DerivedKeys.DateOf(bank.WallMs),
             [
                 .. ledger.Accounts.Select(
                     each => new MoneyAccount(each.Name, each.IsClosed, ImportOf(each.Id), payers[each.Id].Count())),

@@ -6,22 +6,17 @@ namespace Blockchain.Bank.Admin;
 /// <summary>Collects what is found in a list for the treasurer's page.</summary>
 internal static class PageFindings
 {
-    /// <summary>The page cannot confirm this, because it has no such authority.</summary>
-    public const string LocksOut = "this needs a newer ledger format, which some members' programs cannot read yet. "
-        + "Ask your operator to upgrade the ledger.";
-
     public static ListFindings OfConflicts(UnusedColumns columns) =>
         new([.. columns.Conflicts.Select(conflict => conflict.Text)], [], [], []);
 
     public static ListFindings Of(
         IEnumerable<(int Line, string Text)> errors, IEnumerable<(int Line, string Text)> warnings,
-        IEnumerable<string> notes, UnusedColumns columns, bool locksOut)
+        IEnumerable<string> notes, UnusedColumns columns)
     {
         IEnumerable<string> unused = columns.Remarks
             .Select(remark => $"{remark.Text}. Under Columns, choose \"Only\" or \"Does not matter\" for it.");
         IEnumerable<(int, string)> whole = unused.Concat(notes).Select(text => (0, text));
-        return new ListFindings(
-            [], Sort(locksOut ? errors.Append((0, LocksOut)) : errors), Sort(warnings), Sort(whole));
+        return new ListFindings([], Sort(errors), Sort(warnings), Sort(whole));
     }
 
     private static LineText[] Sort(IEnumerable<(int Line, string Text)> messages) =>

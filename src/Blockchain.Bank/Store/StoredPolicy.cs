@@ -11,9 +11,7 @@ namespace Blockchain.Bank.Store;
 /// <summary>A <see cref="BankPolicy"/> as a store keeps it.</summary>
 internal sealed record StoredPolicy(
     int Version, long DepositMinor, bool AdmissionOpen, string[] Suspended, bool AwaitsAllAccounts,
-    int[]? UpgradedAccounts = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? ReleasedAccounts = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? Format4Accounts = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? Revoked = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? RevokedInvitations = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] StoredEvidence? Evidence = null,
@@ -24,7 +22,7 @@ internal sealed record StoredPolicy(
 {
     private const int Format = 1;
 
-    // With revocations or evidence, which 0.5.0 would ignore and then erase. 0.6.0 stored them as version 1.
+    // With revocations or evidence, which a reader of version 1 would erase. Some version 1 policies have them too.
     private const int ExtendedFormat = 2;
     private const string Origin = "the policy stored with the ledger";
 
@@ -48,9 +46,7 @@ internal sealed record StoredPolicy(
                 IsAdmissionOpen = stored.AdmissionOpen,
                 Suspended = stored.Suspended,
                 AwaitsAllAccounts = stored.AwaitsAllAccounts,
-                UpgradedAccounts = stored.UpgradedAccounts ?? [],
                 ReleasedAccounts = stored.ReleasedAccounts ?? [],
-                Format4Accounts = stored.Format4Accounts ?? [],
                 Revoked = stored.Revoked ?? [],
                 RevokedInvitations = stored.RevokedInvitations ?? [],
                 Hold = stored.Hold,
@@ -77,8 +73,7 @@ internal sealed record StoredPolicy(
         BankPolicy policy = ordered.Policy;
         StoredPolicy stored = new(
             Format, policy.Deposit.Minor, policy.IsAdmissionOpen, [.. policy.Suspended], policy.AwaitsAllAccounts,
-            [.. policy.UpgradedAccounts], policy.ReleasedAccounts.Count > 0 ? [.. policy.ReleasedAccounts] : null,
-            policy.Format4Accounts.Count > 0 ? [.. policy.Format4Accounts] : null,
+            policy.ReleasedAccounts.Count > 0 ? [.. policy.ReleasedAccounts] : null,
             policy.Revoked.Count > 0 ? [.. policy.Revoked] : null,
             policy.RevokedInvitations.Count > 0 ? [.. policy.RevokedInvitations] : null, StoredEvidence.Of(policy),
             ordered.IsOrdered ? [.. ordered.Changes] : null,

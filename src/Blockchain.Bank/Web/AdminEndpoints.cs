@@ -1,8 +1,6 @@
 using Blockchain.Bank.Admin;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
-using Blockchain.Core.Bytes;
-using Blockchain.Core.Messages;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
 using Microsoft.AspNetCore.Builder;
@@ -78,9 +76,8 @@ internal static class AdminEndpoints
             .WithSummary("Sets an account's credit limit.");
         routes.MapPost(AdminRoutes.Close, admin.CloseAsync).WithName("closeAccount")
             .WithSummary("Closes an account whose balance is zero.");
-        routes.MapPost(AdminRoutes.Upgrade, (bool confirm, CancellationToken cancel, int format = 3) =>
-            admin.UpgradeToAsync(format, confirm, cancel)).WithName("upgradeLedger").WithTags(nameof(BankAdmin))
-            .WithSummary("Moves the ledger to format 3 or 4.");
+        routes.MapPost(AdminRoutes.Upgrade, admin.UpgradeAsync).WithName("upgradeLedger")
+            .WithSummary("Upgrades an older ledger now, instead of at the bank's first write.");
         routes.MapPost(AdminRoutes.Finalize, admin.FinalizeAsync).WithName("finalizePeriod")
             .WithSummary("Makes statements final up to a past day.");
         routes.MapPost(AdminRoutes.ConfirmDate, admin.ConfirmDateAsync).WithName("confirmDate")
@@ -90,14 +87,6 @@ internal static class AdminEndpoints
         MapTreasurer(
             routes.MapGroup(string.Empty).ExcludeFromDescription().WithMetadata(ListSize), service,
             app.ServiceProvider);
-    }
-
-    /// <summary>Adds the route that an account signs for, which needs no operator.</summary>
-    public static void MapUpgrade(this IEndpointRouteBuilder app)
-    {
-        app.MapPost(BankRoutes.Upgrade, UpgradeForClientAsync).AddEndpointFilter(RunAsync).WithName("requestUpgrade")
-            .WithSummary("Moves the ledger to format 3 or 4, unless that would lock out older clients.")
-            .Produces(204).ProducesProblem(403).ProducesProblem(409).ProducesProblem(503);
     }
 
     private static void MapTreasurer(RouteGroupBuilder routes, BankService service, IServiceProvider services)
@@ -132,30 +121,6 @@ internal static class AdminEndpoints
         : throw new ApiException(
             StatusCodes.Status400BadRequest, ProblemTypes.BadRequest, "Invalid input",
             "an import takes all of its fields in the body.");
-
-    private static async Task<IResult> UpgradeForClientAsync(
-        UpgradeBody body, BankService service, CancellationToken cancel)
-    {
-        byte format = body.Format ?? Core.Ledger.Block.BookkeepingFormat;
-        if (service.FindKey(body.Account) is not { } key || !Signature.TryParse(body.Signature, out Signature signature)
-            || !new EcdsaP256().Verify(key, UpgradeBody.Digest(service.LedgerId, body.Account, format), signature))
-        {
-            return BankProblems.BadSignature("the request is not signed with the account's key.");
-        }
-
-        if (service.IsRevoked(body.Account))
-        {
-            return BankProblems.Revoked();
-        }
-
-        if (await service.ReadAsync(bank => bank.Policy.IsSuspended(bank.Ledger.Find(body.Account)!), cancel))
-        {
-            return BankProblems.Refused(JoinRefusal.Suspended);
-        }
-
-        await new BankAdmin(service).UpgradeToAsync(format, confirm: false, cancel);
-        return TypedResults.NoContent();
-    }
 
     private static async ValueTask<object?> RunAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
     {

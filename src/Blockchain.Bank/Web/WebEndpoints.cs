@@ -29,8 +29,8 @@ internal static class WebEndpoints
     private static readonly string[] Allowed =
     [
         .. WithoutProof, BankRoutes.Accounts, BankRoutes.Account, BankRoutes.Ledger, BankRoutes.Members,
-        BankRoutes.Checkpoint, BankRoutes.Join, BankRoutes.Leave, BankRoutes.Keys, BankRoutes.Upgrade,
-        BankRoutes.ForkReport, ClassRoutes.Board, ClassRoutes.Steps,
+        BankRoutes.Checkpoint, BankRoutes.Join, BankRoutes.Leave, BankRoutes.Keys, BankRoutes.ForkReport,
+        ClassRoutes.Board, ClassRoutes.Steps,
     ];
 
     /// <param name="hosts">Host names that it answers to, besides those of the machine.</param>
@@ -75,7 +75,6 @@ internal static class WebEndpoints
         app.MapMembership();
         app.MapKeys();
         app.MapForks();
-        app.MapUpgrade();
         app.Services.GetRequiredService<ClassEndpoints>().Map(app);
         app.Map(BankRoutes.Link, context => links.ServeAsync(context, stopping));
     }

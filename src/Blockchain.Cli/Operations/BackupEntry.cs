@@ -28,11 +28,9 @@ internal sealed partial record BackupEntry(string Path, long Number, string Day,
            select Read(new BackupEntry(entry.FullName, number, name.Groups[2].Value, null, null)),
     ];
 
-    /// <summary>A fingerprint of what a backup holds besides blocks. It leaves out the versions of clients, which the
-    /// bank learns again when they connect.</summary>
+    /// <summary>A fingerprint of what a backup holds besides blocks.</summary>
     public static string SettingsOf(BankPolicy policy, string payers) =>
-        StoredPolicy.Serialize(policy with { UpgradedAccounts = [], Format4Accounts = [] })
-            + (File.Exists(payers) ? BackupManifest.Digest(payers) : null);
+        StoredPolicy.Serialize(policy) + (File.Exists(payers) ? BackupManifest.Digest(payers) : null);
 
     private static BackupEntry Read(BackupEntry entry)
     {

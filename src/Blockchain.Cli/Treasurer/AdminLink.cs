@@ -1,4 +1,3 @@
-using Blockchain.Bank.Admin;
 using Blockchain.Bank.Store;
 using Blockchain.Cli.Operations;
 using Blockchain.Commands;
@@ -89,7 +88,6 @@ internal sealed class AdminLink(
             "this is done, but the bank could not write an invitation's file. Tell your operator, and then repeat it.",
         "refused" => refusal,
         "bad-request" or "not-ended" or "not-ready" => null,
-        "confirmation-required" => PageFindings.LocksOut,
         "unencrypted" => "the members' page is not encrypted, so the bank books no real money. Ask your operator.",
         "clock-in-doubt" => "the bank's clock may be wrong, so it books nothing. Ask your operator to check it.",
         "not-found" => "the bank does not know this account or request. Reload the page. If that does not help, ask "

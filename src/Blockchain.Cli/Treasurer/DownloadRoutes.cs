@@ -60,11 +60,6 @@ internal sealed class DownloadRoutes(AdminLink link, DownloadMemory memory, Trea
             request.Changes is { Decisions: [_, ..], Revision: var seen } && seen != memory.Read().Revision;
         Remember(isOutdated ? null : request.Changes);
         MoneyBook book = await bank.Page.GetMoneyAsync(bank.Stopping);
-        if (book.LocksOut)
-        {
-            throw AdminLink.Refuse(PageFindings.LocksOut);
-        }
-
         (SheetAnswer columns, DownloadFile? file) =
             await sheet.ReviewAsync(() => Task.FromResult(new DownloadFile(sheet, book.Today)));
         if (file is not { Questions: [] })
@@ -113,8 +108,7 @@ internal sealed class DownloadRoutes(AdminLink link, DownloadMemory memory, Trea
         log.Did(FormattableString.Invariant(
             $"is depositing {plan.Review.Totals.Ready} from a download, from the key {ready[0].Key} on"));
 
-        // Confirming to the bank would accept locking out older clients.
-        DepositSender sender = new(bank.Admin, bank.Attempt, isConfirmed: false)
+        DepositSender sender = new(bank.Admin, bank.Attempt)
         {
             OnProgress = left => _progress = new BookingProgress(ready.Length - left, ready.Length),
         };

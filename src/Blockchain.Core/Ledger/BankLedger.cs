@@ -41,9 +41,6 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
     /// replay never depends on it.</summary>
     internal Func<SignedRequest, Refusal?>? Veto { get; init; }
 
-    /// <summary>Moves the ledger to format 3 with the next view.</summary>
-    public void Upgrade() => Upgrade(Block.BookkeepingFormat);
-
     /// <summary>Moves the ledger to at least this format with the next view.</summary>
     public void Upgrade(byte format) => _format = Math.Max(_format, format);
 

@@ -12,7 +12,7 @@ namespace Blockchain.Core.Ledger;
 /// </summary>
 public abstract class Block
 {
-    /// <summary>The format of a new ledger.</summary>
+    /// <summary>The format of a block that is given no other.</summary>
     public const byte FormatVersion = 2;
 
     /// <summary>The format with booking times, <see cref="TransferTerms"/> and <see cref="OperatorBlock"/>.</summary>
@@ -20,6 +20,9 @@ public abstract class Block
 
     /// <summary>The format with <see cref="Mandate"/>s, collections, corrections, recovery and import.</summary>
     public const byte MandateFormat = 4;
+
+    /// <summary>The format of a new ledger, and the one that a bank moves a stored ledger to.</summary>
+    public const byte NewestFormat = MandateFormat;
 
     private byte[]? _canonical;
     private byte _format = FormatVersion;

@@ -50,7 +50,7 @@ public sealed class LedgerState
     /// <summary>Format of the last block, which is the highest in the ledger; 0 before the first.</summary>
     public byte Format { get; private set; }
 
-    /// <summary>The format in which the bank writes its next view.</summary>
+    /// <summary>The lowest format in which a bank writes its next view.</summary>
     public byte NextFormat => Math.Max(Format, Block.FormatVersion);
 
     /// <summary>Number of blocks.</summary>

@@ -68,15 +68,10 @@ public abstract record BankInput
     /// <summary>The operator has changed the policy, and the host has stored it.</summary>
     public sealed record SetPolicy(BankPolicy Policy) : BankInput;
 
-    /// <summary>Moves the ledger to format 3 and records an order, in a view change within this step. Nothing is
-    /// recorded unless <see cref="BankProcess.IsComplete"/> and the ledger allows the order; the host retries. An order
-    /// that the ledger allows ends the wait of an idle bank.</summary>
-    /// <param name="Order">Null to change only the format.</param>
-    public sealed record Book(OperatorOrder? Order) : BankInput
-    {
-        /// <summary>The format to move to, if it is higher than the order needs.</summary>
-        public byte Format { get; init; } = Block.BookkeepingFormat;
-    }
+    /// <summary>Records an order, in a view change within this step. Nothing is recorded unless
+    /// <see cref="BankProcess.IsComplete"/> and the ledger allows the order; the host retries. An order that the ledger
+    /// allows ends the wait of an idle bank.</summary>
+    public sealed record Book(OperatorOrder Order) : BankInput;
 
     /// <summary>Records deposits in one view change, under the same conditions as <see cref="Book"/>. It stops before
     /// the first that the ledger refuses or that repeats an id or key, and at <see cref="Limits.ViewChanges"/>.
@@ -94,8 +89,7 @@ public abstract record BankInput
             block.Index >= From && block.Index - From < Hashes.Count && Hashes[(int)(block.Index - From)] == block.Hash;
     }
 
-    /// <summary>Moves the ledger to format 4 and opens all of these accounts or none, under the same conditions as
-    /// <see cref="Book"/>.</summary>
+    /// <summary>Opens all of these accounts or none, under the same conditions as <see cref="Book"/>.</summary>
     public sealed record Import(IReadOnlyList<ImportedAccount> Accounts) : BankInput;
 
     /// <summary>Gives an unclaimed account another temporary key, under the same conditions as <see cref="Book"/>.

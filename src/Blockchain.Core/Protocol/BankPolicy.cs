@@ -26,13 +26,6 @@ public sealed record BankPolicy(Money Deposit)
     /// <summary>SHA-256 of the secret of each general invitation that a revocation has ended.</summary>
     public IReadOnlyList<string> RevokedInvitations { get; init; } = [];
 
-    /// <summary>The accounts whose client could read format 3 when it last connected. Maintained only until the ledger
-    /// has that format.</summary>
-    public IReadOnlyList<int> UpgradedAccounts { get; init; } = [];
-
-    /// <summary>The same for format 4.</summary>
-    public IReadOnlyList<int> Format4Accounts { get; init; } = [];
-
     /// <summary>Set by a restore: the bank appends nothing of its own until every account has reported and handed
     /// over the blocks that the backup lacks.</summary>
     public bool AwaitsAllAccounts { get; init; }

@@ -313,7 +313,7 @@ public sealed class BankProcess
                 _gate.Reports.WantWrite();
                 break;
             case BankInput.Book book:
-                _sequencer.Book(book.Order, book.Format);
+                _sequencer.Book(book.Order);
                 break;
             case BankInput.BookDeposits list:
                 _sequencer.BookDeposits(list.Deposits);

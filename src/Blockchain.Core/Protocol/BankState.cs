@@ -23,6 +23,10 @@ public sealed record BankState(
     /// <summary>Signs an operator's order with the bank's key. Without it, the bank records no orders.</summary>
     public Func<Hash, Signature>? SignOrder { get; init; }
 
+    /// <summary>The format that the bank begins a ledger in, and moves a stored one to. Simulations lower it to make an
+    /// older ledger.</summary>
+    internal byte Format { get; init; } = Block.NewestFormat;
+
     /// <summary>The size limit of a view. Simulations lower it in order to reach it.</summary>
     internal int MaxMembers { get; init; } = Limits.Members;
 

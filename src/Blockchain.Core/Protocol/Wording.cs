@@ -177,7 +177,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         SubmitFault.TooManyPending =>
             $"{Limits.PendingTransfers} transfers are already pending. Wait until some have settled.",
         SubmitFault.DuplicateId => "the id of the transfer was used before, so it was not paid. Try again.",
-        SubmitFault.OldFormat => "the ledger has not moved to the format that this operation needs.",
+        SubmitFault.OldFormat => "the bank has yet to upgrade this older ledger. Try again once you are connected to "
+            + "it, or ask its operator to run 'admin upgrade'.",
         SubmitFault.InvalidSetting =>
             $"an account has at most {Limits.Guardians} guardians, and its display name is plain text of at most "
                 + $"{Limits.DisplayNameCharacters} characters.",

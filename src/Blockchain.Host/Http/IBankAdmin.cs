@@ -39,10 +39,9 @@ public interface IBankAdmin
     [Post(AdminRoutes.Close)]
     Task<BookingDto> CloseAsync([Body] CloseBody close, CancellationToken cancellationToken);
 
-    /// <summary>Moves the ledger to format 3, as the first deposit, limit or closing also does.</summary>
-    /// <param name="confirm">Whether to go ahead even if that locks out older clients.</param>
+    /// <summary>Upgrades an older ledger now, instead of at the bank's first write.</summary>
     [Post(AdminRoutes.Upgrade)]
-    Task<UpgradeDto> UpgradeAsync(bool confirm, CancellationToken cancellationToken);
+    Task<UpgradeDto> UpgradeAsync(CancellationToken cancellationToken);
 
     /// <summary>Where a backup taken now ends.</summary>
     [Get(AdminRoutes.Snapshot)]
@@ -56,11 +55,6 @@ public interface IBankAdmin
     /// <param name="tz">The time zone of the date; null for UTC.</param>
     [Post(AdminRoutes.Finalize)]
     Task<FinalizedDto> FinalizeAsync(string date, string? tz, CancellationToken cancellationToken);
-
-    /// <summary>Moves the ledger to format 3 or 4.</summary>
-    /// <param name="confirm">Whether to go ahead even if that locks out older clients.</param>
-    [Post(AdminRoutes.Upgrade)]
-    Task<UpgradeDto> UpgradeToAsync(int format, bool confirm, CancellationToken cancellationToken);
 
     /// <summary>Opens the accounts in a list of members, all or none, and writes their invitations.</summary>
     [Post(AdminRoutes.Import)]

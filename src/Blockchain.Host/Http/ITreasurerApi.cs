@@ -39,10 +39,9 @@ internal sealed record SheetBody(byte[] File, ListOptions Options);
 /// <summary>What the ledger says about real money, at one moment.</summary>
 /// <param name="DepositCount">For <see cref="DepositBatchBody.DepositCount"/>.</param>
 /// <param name="Balances">Their sum.</param>
-/// <param name="LocksOut">Whether a deposit with a date would lock out older clients.</param>
 /// <param name="Today">By the bank's clock, in UTC.</param>
 internal sealed record MoneyBook(
-    int DepositCount, decimal Balances, bool LocksOut, DateOnly Today, MoneyAccount[] Accounts, MoneyEntry[] Deposits,
+    int DepositCount, decimal Balances, DateOnly Today, MoneyAccount[] Accounts, MoneyEntry[] Deposits,
     MoneyEntry[] Withdrawals);
 
 /// <param name="Imported">The day, in UTC, on which the opening balances that cover it were imported; null for none.

@@ -19,8 +19,8 @@ public static class PartyGuard
     private static readonly string[] Open =
     [
         SharedRoutes.Live, SharedRoutes.Ready, SharedRoutes.Metrics, SharedRoutes.Link, BankRoutes.Join,
-        BankRoutes.Leave, BankRoutes.Keys, BankRoutes.Upgrade, BankRoutes.ForkReport, WebRoutes.Config,
-        WebRoutes.Challenge, ClassRoutes.Code,
+        BankRoutes.Leave, BankRoutes.Keys, BankRoutes.ForkReport, WebRoutes.Config, WebRoutes.Challenge,
+        ClassRoutes.Code,
     ];
 
     private static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(1);

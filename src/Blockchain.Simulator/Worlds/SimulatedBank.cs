@@ -82,6 +82,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         BankState state = new(
             ledger, _key, world.Deposit, world.LeaseMs, index => Disk[index], Disk.MayBeBackup)
         {
+            Format = ledger.Count == 0 ? world.FirstFormat : Block.NewestFormat,
             Policy = Disk.Policy,
             MaxMembers = world.Followers.MaxMembers,
             MaxLag = world.MaxLag,
@@ -262,9 +263,8 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     /// <summary>An owner asks for a key rotation.</summary>
     public void ChangeKey(NewKey key) => Step(new BankInput.ChangeKey(key));
 
-    /// <summary>The operator gives an order, or with null only moves the ledger to the format.</summary>
-    public void Book(OperatorOrder? order, byte format = Block.BookkeepingFormat) =>
-        Step(new BankInput.Book(order) { Format = format });
+    /// <summary>The operator gives an order.</summary>
+    public void Book(OperatorOrder order) => Step(new BankInput.Book(order));
 
     public void BookDeposits(OperatorOrder.Deposit[] deposits) => Step(new BankInput.BookDeposits(deposits));
 

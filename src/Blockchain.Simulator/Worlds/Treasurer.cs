@@ -12,9 +12,10 @@ internal sealed class Treasurer(World world)
     private readonly List<OperatorOrder.Deposit> _deposits = [];
     private readonly List<(SimulatedClient Client, ClientInput.Submit[] Rows)> _keyed = [];
     private ulong _ids;
-    private bool _usesFormat4;
 
     private Prng Random => world.Random;
+
+    private bool IsUpgraded => world.Bank.Process?.Ledger.Format == Block.NewestFormat;
 
     /// <summary>Starts the operator and the owners; both stop when the faults do.</summary>
     public void Begin()
@@ -23,21 +24,26 @@ internal sealed class Treasurer(World world)
         Repeat(() => Submit(Draw), maxGapMs: 400);
         if (Random.PerMille(750))
         {
-            world.Schedule.After(Random.Between(0, 2_500), BeginFormat4);
+            world.Schedule.After(Random.Between(0, 2_500), BeginMandates);
         }
     }
 
-    // Whichever operation reaches a serving bank first moves the ledger.
-    private void BeginFormat4()
+    private void BeginMandates()
     {
-        _usesFormat4 = true;
         MandateOrders orders = new(world, _deposits, Amount);
-        Repeat(() => world.Bank.Book(null, Block.MandateFormat), maxGapMs: 800);
         Repeat(Order, maxGapMs: 1_800);
-        Repeat(() => world.Succession.Import(orders, Amount), maxGapMs: 7_000);
+        Repeat(Import, maxGapMs: 7_000);
         Repeat(world.Succession.Reinvite, maxGapMs: 3_000);
         Repeat(world.Succession.LoseKey, maxGapMs: 2_500);
         Repeat(() => Submit(client => Draw(client, orders)), maxGapMs: 100);
+
+        void Import()
+        {
+            if (IsUpgraded)
+            {
+                world.Succession.Import(orders, Amount);
+            }
+        }
     }
 
     private void Repeat(Action action, int maxGapMs) => world.Schedule.After(Random.Between(1, maxGapMs), () =>
@@ -52,15 +58,14 @@ internal sealed class Treasurer(World world)
     private void Order()
     {
         int account = Random.Between(1, world.Clients.Count + 1);
-        OperatorOrder? order = Random.Between(0, 9) switch
+        OperatorOrder order = Random.Between(1, 9) switch
         {
-            0 => null,
             1 or 2 => new OperatorOrder.Close(account),
             3 or 4 => new OperatorOrder.Limit(account, Random.PerMille(300) ? Money.Zero : Amount()),
             5 or 6 when _deposits.Count > 0 => Random.Pick(_deposits) with { Id = NextId() },
             _ => new OperatorOrder.Deposit(account, Amount(), NextId(), "cash", $"slip {_ids}")
             {
-                ValueDate = _usesFormat4 && Random.PerMille(500) ? new DateOnly(2023, 11, 1) : null,
+                ValueDate = IsUpgraded && Random.PerMille(500) ? new DateOnly(2023, 11, 1) : null,
             },
         };
         if (order is OperatorOrder.Deposit deposit)

@@ -27,6 +27,7 @@ internal sealed class World
         Options = options;
         Trace = trace;
         HasMixedReplies = seed % 4 == 0;
+        FirstFormat = seed % 4 == 3 ? Block.FormatVersion : Block.NewestFormat;
         Random = new Prng(seed);
         Plan = new FaultPlan(Random, options.Allowed);
         Followers = new FollowerPlan(seed, Plan);
@@ -90,6 +91,9 @@ internal sealed class World
 
     /// <summary>Whether every second client answers all requests while the others omit redundant replies.</summary>
     public bool HasMixedReplies { get; }
+
+    /// <summary>The format that the ledger begins in. The bank upgrades an older one when it next starts.</summary>
+    public byte FirstFormat { get; }
 
     /// <summary>For how long clients hold what peers send them, in milliseconds.</summary>
     public int DelayMs { get; }

@@ -106,8 +106,7 @@ internal sealed class WorldChecks(World world)
     {
         bool isCall = input switch
         {
-            BankInput.Book { Order: { } order } => ledger.Check(order) == LedgerFault.None,
-            BankInput.Book book => ledger.Format < book.Format,
+            BankInput.Book book => ledger.Check(book.Order) == LedgerFault.None,
             BankInput.BookDeposits list => ledger.Check(list.Deposits[0]) == LedgerFault.None,
             BankInput.Import import => ledger.CanImport(import.Accounts),
             _ => input is BankInput.Join or BankInput.ChangeKey or BankInput.Reinvite or BankInput.RecordTime

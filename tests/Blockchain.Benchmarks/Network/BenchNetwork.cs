@@ -80,13 +80,6 @@ internal sealed class BenchNetwork : IAsyncDisposable
         try
         {
             await network.StartBankAsync(cancellation);
-            if (options.Upgraded)
-            {
-                await using ChildProcess admin =
-                    checkout.Start("the upgrade", "admin", "upgrade", "--yes", "--data", options.Data);
-                await admin.ReadAsync(Patience, cancellation);
-            }
-
             foreach (string[] names in Share(clients))
             {
                 network._loads.Add(network.StartLoad(names, batch));

@@ -9,11 +9,10 @@ namespace Blockchain.Benchmarks.Network;
 /// <param name="Postgres">Whether PostgreSQL is measured, too.</param>
 /// <param name="LogLevel">The least level that the measured processes log.</param>
 /// <param name="Tls">Whether the processes speak to one another as those of different machines do.</param>
-/// <param name="Upgraded">Whether the ledger is moved to format 3 first.</param>
 /// <param name="Logging">Whether the baseline of a comparison logs only warnings.</param>
 internal sealed record BenchOptions(
     string Data, TimeSpan Seconds, int Rounds, bool Postgres, LogLevel LogLevel, bool Tls = false,
-    bool Upgraded = false, bool Logging = false)
+    bool Logging = false)
 {
     /// <summary>The load when each transfer gets a critical section of its own. Every round ends when all of it has
     /// settled, so with many members it is less.</summary>

@@ -80,7 +80,6 @@ internal sealed class Comparison(BenchOptions options, int clients, Checkout oth
         BenchOptions own = options with
         {
             Data = Path.Combine(options.Data, $"{side}-{clients}-{batch}"), Tls = options.Tls && side == Here,
-            Upgraded = options.Upgraded && side == Here,
             LogLevel = options.Logging && side != Here ? LogLevel.Warning : options.LogLevel,
         };
         return BenchNetwork.StartAsync(checkout, own, clients, batch, cancellation);

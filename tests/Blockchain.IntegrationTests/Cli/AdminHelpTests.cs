@@ -22,7 +22,7 @@ public sealed class AdminHelpTests
     [Theory]
     [InlineData("admin deposit --d", "--data --date --date-order --dry-run")]
     [InlineData("admin deposit bob 5 --ke", "--key")]
-    [InlineData("admin limit bob 5 --y", "--yes")]
+    [InlineData("admin close bob --y", "--yes")]
     [InlineData("admin admission cl", "closed")]
     [InlineData("admin deposit mem", "")] // The shell completes a file's name only if nothing is offered.
     public async Task Completion_offers_what_a_command_declares(string line, string expected) =>

@@ -334,16 +334,6 @@ public sealed class BenchTests : IDisposable
 
     [LongFact]
     [Trait("Stage", "benchmarks")]
-    public async Task Format_3_is_compared_with_format_2()
-    {
-        RunResult result = await RunAsync("--clients", "2", "--seconds", "20ms", "--rounds", "1", "--upgraded");
-
-        result.ExitCode.Should().Be(0, result.ToString());
-        result.Lines[0].Should().MatchRegex("format 3 +format 2 +ratio$");
-    }
-
-    [LongFact]
-    [Trait("Stage", "benchmarks")]
     public async Task A_miners_wallet_is_measured_on_two_chains()
     {
         RunResult result = await RunAsync("--wallet", "20", "--rounds", "1", "--json", "--data", _data.Path);

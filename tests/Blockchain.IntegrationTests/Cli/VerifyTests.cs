@@ -21,10 +21,10 @@ public sealed class VerifyTests(LedgerFixture fixture) : IClassFixture<LedgerFix
         RunResult result = await InProcess.RunAsync(_data, "verify", _data.Path);
 
         result.ExitCode.Should().Be(0, result.ToString());
-        result.Lines.Should().HaveCount(9, result.ToString());
-        result.Lines[..8].Chunk(2).Should().OnlyContain(lines =>
-            lines[0].Contains(": good: ") && lines[0].Contains("30.00") && lines[1].StartsWith("  last block dated "));
-        result.Lines[8].Should().StartWith("All 4 ");
+        result.Lines.Should().HaveCount(13, result.ToString());
+        result.Lines[..12].Chunk(3).Should().OnlyContain(lines =>
+            lines[0].Contains(": good: ") && lines[0].Contains("30.00") && lines[2].StartsWith("  last block dated "));
+        result.Lines[12].Should().StartWith("All 4 ");
     }
 
     [Fact]
@@ -180,7 +180,9 @@ public sealed class VerifyTests(LedgerFixture fixture) : IClassFixture<LedgerFix
         {
             Block.View view = blocks.OfType<Block.View>().Last();
             BlockKey place = new(new Token(blocks[^1].Key.Token.Clock + 1, 0), 0);
-            blocks.Add(new Block.View(view.Epoch + 1, place, view.UnixMs, view.Members, view.BankKey));
+            blocks.Add(new Block.View(view.Epoch + 1, place, blocks.Max(each => each.BookedMs ?? 0), view.Members,
+                view.BankKey)
+            { Format = view.Format });
             return blocks.Count - 1;
         });
         Hash seal = Hash.Of(await File.ReadAllBytesAsync(_data.Sub("bank", "ledger.db")));

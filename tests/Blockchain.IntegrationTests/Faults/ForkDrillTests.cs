@@ -99,7 +99,6 @@ public sealed class ForkDrillTests : IAsyncLifetime
             taken: _database is null ? null : await BankStandby.TakeAsync(options, _ => { }, default));
         await bank.StartAsync(default);
         _invitation = bank.Invitation!.ToString();
-        await OfficeAsync("admin", "upgrade");
         foreach (string name in (string[])["alice", "bob", "carol"])
         {
             await ClientAsync(name, "b");

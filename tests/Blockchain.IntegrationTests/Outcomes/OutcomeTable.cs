@@ -4,6 +4,7 @@ using Blockchain.Host.Keys;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Payments;
 using Blockchain.Records;
+using Blockchain.Tests.Releases;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -95,9 +96,14 @@ internal static class OutcomeTable
                 != await File.ReadAllTextAsync(cell.Data.Sub("invitation")),
         },
         Admin("admission closed", "admin admission open") with { IsSet = BankHas("admissionOpen", "false") },
-        Admin("upgrade --format 4") with
+        Admin("upgrade") with
         {
-            Prepare = cell => cell.UseOwnBank().StartAsync("bank"),
+            Prepare = cell =>
+            {
+                Server bank = cell.UseOwnBank();
+                new Release("0.3.1").Unpack("clean.tar.gz", bank.Data.Path);
+                return bank.StartAsync("bank");
+            },
             IsSet = BankHas("format", "4"),
         },
         Admin("release --yes") with

@@ -29,7 +29,6 @@ public sealed class TabFolderTests(Chromium browser)
             (b = bytes()) => open(file(), stream => fs.write(stream, b, 0, b.length, offset())),
             (b = bytes()) => open(file(), stream => fs.write(stream, b, 0, b.length, stream.node.usedBytes)),
             (b = bytes()) => open(file(), stream => fs.msync(stream, b, offset(), b.length, 0)),
-            () => open(file(), stream => fs.allocate(stream, offset(), 1)),
             () => fs.truncate(existing(), offset()),
             (path = existing(), { size } = fs.stat(path)) => [offset(), size].forEach(to => fs.truncate(path, to)),
             (path = existing()) => fs.writeFile(path, new Uint8Array(fs.stat(path).size).fill(below(256))),

@@ -9,7 +9,6 @@ using Blockchain.Payments;
 using Blockchain.Tests.Bank;
 using Blockchain.Tests.Client;
 using Blockchain.Tests.Operations;
-using Blockchain.Tests.Releases;
 
 namespace Blockchain.Tests.Bookkeeping;
 
@@ -101,7 +100,6 @@ public sealed class BookkeepingHostTests
             ("withdrawals", """{"amount":1}""", 400),
             ("batches", """{"transfers":[{"to":"x","amount":"1"}]}""", 400), ("batches", """{"transfers":[1]}""", 400),
             ("batches", """{"transfers":[{"to":"x","amount":"1","key":"k"}]}""", 422), ("batches", "{}", 400),
-            ($"{site.Bank.Address}upgrade", $$"""{"account":1,"signature":"{{new string('1', 128)}}"}""", 403),
         })
         {
             using StringContent content = new(body, Encoding.UTF8, "application/json");
@@ -110,29 +108,7 @@ public sealed class BookkeepingHostTests
 
         output.ToString().TrimEnd().Split('\n').Should().HaveCount(orders.Length + 1, "the last line has two commands");
         (await RunAsync(alice, "withdraw 1 --dry-run")).Exit.Should().Be(0);
-        (await site.StatusAsync()).Should().BeEquivalentTo(new { Blocks = blocks, Format = 2 });
-    }
-
-    [Fact]
-    public async Task Accounts_last_seen_with_an_older_client_require_confirmation_even_after_a_restart()
-    {
-        await using Site site = new();
-        new Release("0.3.1").Unpack("clean.tar.gz", site.Data);
-        await site.StartBankAsync();
-        ClientHost dave = await site.MemberAsync("dave");
-        (int exit, string output) = await RunAsync(dave, "withdraw 1");
-        await Site.QuitAsync(dave);
-        await site.StopBankAsync();
-        await site.StartBankAsync();
-
-        ApiException refused = await Assert.ThrowsAsync<ApiException>(() => site.AdminAsync("deposit", "dave", "1"));
-
-        refused.Type.Should().EndWith("confirmation-required");
-        refused.Message.Should().Contain("alice").And.NotContain("dave");
-        (exit, output.Contains(refused.Message)).Should().Be((1, true));
-        (await site.StatusAsync()).Format.Should().Be(2);
-        await site.AdminAsync("deposit", "dave", "1", "--yes");
-        (await RunAsync(await site.MemberAsync("dave"), "withdraw 11")).Exit.Should().Be(0);
+        (await site.StatusAsync()).Blocks.Should().Be(blocks);
     }
 
     internal static async Task RestoreAndRetryAsync(Func<string?> newStore)
@@ -179,7 +155,7 @@ public sealed class BookkeepingHostTests
     private static IAccountApi Connect(Site site, ClientHost client) =>
         PaymentApi.ConnectAccount(client.Address.ToString(), site.PathOf($"clients/{client.Session.Name}"));
 
-    private static async Task<(int Exit, string Output)> RunAsync(ClientHost client, string commands)
+    internal static async Task<(int Exit, string Output)> RunAsync(ClientHost client, string commands)
     {
         using StringReader input = new(commands);
         using StringWriter output = new();

@@ -50,7 +50,7 @@ public sealed class DepositListTests
 
         (await DepositAsync("--date 2025-12-31 --dry-run")).Should().Match<BookingDto>(
             plan => plan.DryRun && !plan.Changed && plan.Block == null && plan.Balance == "15.00");
-        (site.Bank.Blocks, (await site.StatusAsync()).Format).Should().Be((blocks, 2));
+        site.Bank.Blocks.Should().Be(blocks);
         long block = (await DepositAsync("--date 2025-12-31")).Block!.Value;
 
         (await DepositAsync("--date 31.12.2025 --dry-run")).Block.Should().Be(block);

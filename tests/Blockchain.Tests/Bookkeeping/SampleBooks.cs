@@ -114,7 +114,7 @@ internal sealed class SampleBooks
 
     public void Order(OperatorOrder? order)
     {
-        Bank.Upgrade();
+        Bank.Upgrade(Block.BookkeepingFormat);
         OperatorBlock? signed = order is null ? null : Sign(order);
         Blocks.AddRange(Bank.ChangeView([.. State.Members], [], [], State.BankKey, Bank.UnixMs, signed).Blocks);
     }

@@ -45,12 +45,11 @@ public sealed class FollowerHostTests
     }
 
     [Fact]
-    public async Task A_follower_moves_the_ledger_to_format_3_from_outside_and_reads_without_the_bank()
+    public async Task A_follower_reads_without_the_bank()
     {
         await using SmallNetwork network = await SmallNetwork.StartAsync();
         ClientHost bob = await FollowerAsync(network, "bob");
 
-        (await LedgerUpgrade.EnsureAsync(bob.Session, 3, 1, default)).Should().BeNull();
         await network.StopBankAsync();
         await SmallNetwork.UntilAsync(bob, process => process.Phase == ClientPhase.Joining);
 

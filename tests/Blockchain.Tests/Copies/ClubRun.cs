@@ -64,8 +64,7 @@ internal sealed class ClubRun : IDisposable
         Session = new NetworkSession(_network, Club, _time, _folder.Path);
         Application = new ClientApplication(Session, _time);
         Until(() => _network.Bank.DurableAccounts == Cy && _network[Club].IsReady);
-        _network.Feed(Limits.Bank, new BankInput.Book(null) { Format = Block.MandateFormat });
-        Until(() => _network.Clients.All(client => client.Process.Ledger.Format == Block.MandateFormat));
+        Until(() => _network.Clients.All(client => client.Process.Ledger.Accounts.Count == Cy));
         _history = new(MakeHistory());
         Play(_random.Next(2, _history.Count));
     }

@@ -29,7 +29,9 @@ public sealed class DepositOutcomeTests : IAsyncLifetime
     {
         _bank = new BankWorld(_disk);
         await _bank.JoinAsync("alice");
-        await TypeAsync("evict alice; upgrade --yes");
+
+        // The second command waits until the view is on disk.
+        await TypeAsync("evict alice; upgrade");
     }
 
     public async ValueTask DisposeAsync()

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using Blockchain.Bank.Store;
-using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Blockchain.Tests.Operations;
 
@@ -82,18 +81,15 @@ public sealed class ImportTests
     }
 
     [Fact]
-    public async Task Warnings_and_locking_out_an_older_client_need_one_confirmation()
+    public async Task A_question_about_the_list_needs_a_confirmation()
     {
         await using Site site = await Site.StartAsync(options => options.Tls = false);
         await Site.QuitAsync(await site.MemberAsync("alice"));
-        await site.Bank.Service.ChangeAsync(
-            bank => (new BankInput.SetPolicy(bank.Policy with { Format4Accounts = [] }), true), default);
         const string List = "name,saldo\nbob,5\n";
 
         await site.Awaiting(s => s.ImportAsync(List)).Should().ThrowAsync<ApiException>()
-            .WithMessage("*--yes*'saldo' is ignored*older client: alice*");
-        (await site.ImportAsync(List, "--dry-run")).Warnings.Should().HaveCount(2);
-        (await site.StatusAsync()).Format.Should().Be(2);
+            .WithMessage("*--yes*'saldo' is ignored*");
+        (await site.ImportAsync(List, "--dry-run")).Warnings.Should().ContainSingle();
 
         await site.ImportAsync(List, "--yes");
         (await site.BalancesAsync()).Should().Be("alice 10.00, bob 0.00");

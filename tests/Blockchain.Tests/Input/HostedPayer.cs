@@ -42,8 +42,6 @@ internal sealed class HostedPayer : IAsyncDisposable
 
     public Task SubmitAsync(int count, long minor) => _alice.Service.SubmitAsync(1, new(minor), string.Empty, count);
 
-    public Task<byte> FormatAsync() => Network.Bank.Service.ReadAsync(bank => bank.Ledger.Format, default);
-
     /// <summary>Every transfer of the account once none is pending, as "key status".</summary>
     public async Task<string[]> RecordedAsync()
     {

@@ -68,7 +68,6 @@ internal sealed class InMemoryPayer : IDisposable
 
     public void SetDisplayName(int account, string text)
     {
-        _network.Feed(Core.Limits.Bank, new BankInput.Book(Order: null) { Format = Block.MandateFormat });
         _network.RunFor(500);
         TransferId id = new(UInt128.MaxValue - (ulong)_network[1].Ledger.Count);
         ClientInput.Submit submit = new(id, 0, Money.Zero, "", 0, "");

@@ -107,27 +107,16 @@ public sealed class RetryTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_operation_that_would_abort_leaves_the_ledger_in_its_format()
+    public async Task A_first_withdrawal_without_the_funds_is_recorded_as_aborted()
     {
-        long received = (await Client.SmallNetwork.PayAsync(_alice.Bob, 2, 3_00)).Index;
-        await _alice.RunAsync("t bob 2; t bob 1");
-
         Payment withdrawal = await _alice.Api.WithdrawAsync(new("10.01"), "w");
-        (withdrawal.Status, withdrawal.Reason, withdrawal.Block).Should().Be(("ABORT", "INSUFFICIENT_FUNDS", null));
-        (int exit, string output) = await _alice.RunAsync($"t bob 9; refund {received}");
-        (exit, output.Contains("ABORT INSUFFICIENT_FUNDS"), output.Contains("dry run")).Should().Be((1, true, false));
-        (await _alice.FormatAsync()).Should().Be(2);
 
-        // The pending transfer comes first, and takes the last 1.00.
-        await _alice.StopBankAsync();
-        await _alice.PostAsync("/transfers", """{"to":"bob","amount":"1","key":"last"}""", "wait=0");
-        (await _alice.Api.WithdrawAsync(new("1"), "w")).Status.Should().Be("ABORT");
-        (await _alice.PostAsync("/batches", """{"transfers":[{"to":"bob","amount":"1","key":"a"}]}"""))
-            .Status.Should().Be(422);
+        (withdrawal.Status, withdrawal.Reason).Should().Be(("ABORT", "INSUFFICIENT_FUNDS"));
+        withdrawal.Block.Should().BePositive();
     }
 
     [Fact]
-    public async Task An_operation_that_the_client_would_refuse_does_not_ask_for_an_upgrade()
+    public async Task An_operation_that_the_client_would_refuse_does_not_wait_for_the_bank()
     {
         await _alice.StopBankAsync();
         await _alice.SubmitAsync(Core.Limits.PendingTransfers, 99_00);

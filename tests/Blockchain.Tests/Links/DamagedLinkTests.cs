@@ -47,7 +47,7 @@ public sealed class DamagedLinkTests : IAsyncLifetime
         ClientHost[] members = [await StartAsync("alice"), await StartAsync("bob")];
         await SmallNetwork.UntilAsync(members[1], process => process.ConnectedPeers.Contains(1));
 
-        _proxy.Plan(1, 2, 3, 18, 35);
+        _proxy.Plan(1, 2, 6, 18, 35);
         await RepeatUntilDamagedAsync(() => PayAsync(members[1]));
 
         _log.Lines.Should().ContainMatch("link to the bank is down: *a message was damaged in transit*")
@@ -61,7 +61,7 @@ public sealed class DamagedLinkTests : IAsyncLifetime
     public async Task Each_kind_of_message_between_members_and_the_bank_is_repaired(bool damagesLength)
     {
         _proxy.DamagesLength = damagesLength;
-        _proxy.Plan(1, 2, 3, 4, 5, 16, 17, 18, 19, 22, 23, 26, 27, 32, 33, 35, 36, 37, 39, 43, 44);
+        _proxy.Plan(1, 2, 4, 5, 6, 16, 17, 18, 19, 22, 23, 26, 27, 32, 35, 36, 37, 39, 40, 43, 44);
         ClientHost[] members = [await StartAsync("alice"), await StartAsync("bob")];
 
         await RepeatUntilDamagedAsync(async () =>
@@ -136,21 +136,10 @@ public sealed class DamagedLinkTests : IAsyncLifetime
 
     [Slow]
     [Fact]
-    public async Task A_receipt_with_a_booking_time_is_repaired()
-    {
-        ClientHost[] members = [await StartAsync("alice"), await StartAsync("bob")];
-        await Site.AdminAsync("limit", "bob", "1");
-
-        _proxy.Plan(40);
-        await RepeatUntilDamagedAsync(() => PayAsync(members[1]));
-    }
-
-    [Slow]
-    [Fact]
     public async Task The_links_of_the_web_listener_are_repaired()
     {
         _bank.Transport = new WebTransport(_proxy.Before(_bank.Listener), _bank.BankPin, () => Task.CompletedTask);
-        _proxy.Plan(16, 17, 18, 19, 32, 33, 35, 37);
+        _proxy.Plan(16, 17, 18, 19, 32, 35, 37, 40);
         _clients.AddRange([await _bank.MemberAsync("alice"), await _bank.MemberAsync("bob")]);
 
         await RepeatUntilDamagedAsync(async () =>

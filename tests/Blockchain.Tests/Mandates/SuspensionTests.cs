@@ -20,7 +20,6 @@ public sealed class SuspensionTests
 
     public SuspensionTests()
     {
-        _network.Feed(Limits.Bank, new BankInput.Book(null) { Format = Block.MandateFormat });
         _network.RunFor(500);
         Set(1, new Setting.Allow(2, new Money(9_00)));
     }

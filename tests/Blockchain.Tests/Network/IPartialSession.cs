@@ -70,8 +70,6 @@ internal interface IPartialSession : IClientSession
     Task<ClientEvent[]> IClientSession.SubmitAtomicAsync(IReadOnlyList<PaymentOrder> orders) =>
         throw new NotSupportedException();
 
-    Task IClientSession.UpgradeLedgerAsync(byte format, CancellationToken cancel) => throw new NotSupportedException();
-
     Task<bool> IClientSession.CancelAsync(TransferId id) => Task.FromResult(false);
 
     Task<bool> IClientSession.TryCatchUpAsync(CancellationToken cancel) => Task.FromResult(false);

@@ -46,7 +46,7 @@ internal sealed class StoredBank
         rules.ChangeView([], [], accounts, Key, StoredMs);
         if (paidMs is null)
         {
-            rules.Upgrade();
+            rules.Upgrade(Block.BookkeepingFormat);
         }
 
         OperatorBlock? order = closed == 0 ? null : rules.Sign(new OperatorOrder.Close(closed), Sign);

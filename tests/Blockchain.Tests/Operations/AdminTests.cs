@@ -88,8 +88,7 @@ public sealed class AdminTests
             (await http.SendAsync(request)).StatusCode.Should().Be(HttpStatusCode.Forbidden, route.Path);
         }
 
-        site.Bank.Service.Policy.Should()
-            .BeEquivalentTo(BankPolicy.Default with { UpgradedAccounts = [1], Format4Accounts = [1] });
+        site.Bank.Service.Policy.Should().BeEquivalentTo(BankPolicy.Default);
         BackupTests.ShouldBeOwnerOnly(site.PathOf("bank/admin.json"));
     }
 

@@ -15,7 +15,9 @@ public sealed class ExhaustedClockTests
         using (SqliteLedgerStore store = SqliteLedgerStore.Open(site.Folder))
         {
             LedgerState ledger = LedgerReplay.Run(store);
-            Block.View view = new(ledger.Epoch + 1, new(new Token(long.MaxValue, 0), 0), 0, [], ledger.BankKey);
+            Block.View view = new(
+                ledger.Epoch + 1, new(new Token(long.MaxValue, 0), 0), ledger.Bookings.LatestMs, [], ledger.BankKey)
+            { Format = ledger.Format };
             store.Append(new LedgerBatch(ledger.Count, [view], [view.HashAfter(ledger.Head)], null));
             store.Close();
         }

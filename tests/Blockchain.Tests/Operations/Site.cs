@@ -88,9 +88,10 @@ internal sealed class Site : IAsyncDisposable
         Directory.Delete(Folder.Path, recursive: true);
     }
 
-    public async Task<ClientHost> ClientAsync(string name, TimeSpan hold = default)
+    public async Task<ClientHost> ClientAsync(string name, TimeSpan hold = default, bool follows = false)
     {
-        ClientOptions options = new() { Bank = Invitation, Name = name, DataDirectory = Data, Hold = hold };
+        ClientOptions options =
+            new() { Bank = Invitation, Name = name, DataDirectory = Data, Hold = hold, Follow = follows };
         _clients.Add(await ClientHost.StartAsync(options, null, default));
         return _clients[^1];
     }

@@ -38,9 +38,10 @@ public sealed class OtherHistoryTests
 
         LedgerState Upgraded(long unixMs)
         {
-            LedgerState ledger = TestNetwork.Replay(_network.BankStored);
+            LedgerState ledger = new();
             BankLedger bank = new(ledger, _ => null!);
-            bank.Upgrade();
+            bank.ChangeView([], [], [], TestSignatures.KeyOf("bank"), 0);
+            bank.Upgrade(Block.NewestFormat);
             bank.ChangeView([], [], [], ledger.BankKey, unixMs);
             return ledger;
         }

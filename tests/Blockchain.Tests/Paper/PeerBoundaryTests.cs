@@ -34,7 +34,9 @@ public sealed class PeerBoundaryTests
     public void A_view_that_exhausts_the_clock_raises_the_alarm()
     {
         Block.View view = new(
-            Ledger.Epoch + 1, new BlockKey(new Token(long.MaxValue, 0), 0), 0, Ledger.Members, Ledger.BankKey);
+            Ledger.Epoch + 1, new BlockKey(new Token(long.MaxValue, 0), 0), Ledger.Bookings.LatestMs, Ledger.Members,
+            Ledger.BankKey)
+        { Format = Ledger.Format };
         ViewInfo announced = new(
             view.Epoch, Ledger.Count, view.HashAfter(Ledger.Head), long.MaxValue, _net.Bank.View!.Members);
         _net.HoldFetches = true;

@@ -181,7 +181,7 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
         await RunningBank.CallAsync(
             new LedgerFolder(Path.Combine(network.DataDirectory, "bank")),
             (bank, _) => AdminCommands.All.Single(command => command.Name == "upgrade")
-                .Parse((string[])["--format", "4", "--yes"])(bank, default),
+                .Parse((string[])[])(bank, default),
             string.Empty);
         await SubmitAsync(clients[1], new(0, Money.Zero, "", "") { Terms = new Setting.Allow(1, new Money(1)) });
         await SubmitAsync(clients[0], new(1, new(1), "dues", "") { From = 2, Terms = new TransferTerms.Collection() });

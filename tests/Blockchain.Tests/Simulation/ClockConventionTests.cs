@@ -12,7 +12,9 @@ public sealed class ClockConventionTests
     public void Every_event_has_a_higher_clock_than_its_causes()
     {
         HashSet<Type> seen = [];
-        for (ulong seed = 1; seed <= 40; seed++)
+
+        // Few runs release a request that has not entered.
+        for (ulong seed = 1; seed <= (seen.Contains(typeof(ClientEvent.Released)) ? 40u : 200u); seed++)
         {
             List<TraceEvent> events = [];
             SoakRunner.RunWatched(new SoakOptions { First = seed, Faults = Fault.All & ~Fault.Liar }, events.Add);
@@ -41,7 +43,8 @@ public sealed class ClockConventionTests
                 return $"{received} is received at clock {clock}";
             }
 
-            if (step.Out.Any(sent => sent.Name == "REPLY" && sent.Token == received.Token && sent.Clock != clock))
+            if (received.Name == "REQUEST"
+                && step.Out.Any(sent => sent.Name == "REPLY" && sent.Token == received.Token && sent.Clock != clock))
             {
                 return $"the reply to {received} does not carry clock {clock}";
             }

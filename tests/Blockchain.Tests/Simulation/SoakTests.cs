@@ -1,5 +1,7 @@
 using System.Text;
 using Blockchain.Core;
+using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
 using Blockchain.Simulator.Soak;
 using Blockchain.Simulator.Worlds;
 
@@ -73,12 +75,12 @@ public sealed class SoakTests
     [Fact]
     public void A_replaced_bank_does_not_stop_a_client_by_refusing_its_join()
     {
-        World world = new(8_103_958, new WorldOptions(3, Fault.All, ProtocolRules.All), null);
+        JoinCalls calls = new();
+        List<ClientInput> answers = [];
 
-        world.Invoking(each => each.Run()).Should().NotThrow();
+        calls.Reply(calls.Add(answers.Add), new ClientInput.JoinFailed(JoinRefusal.InvalidKey), isShutOut: true);
 
-        world.Coverage[Happening.Takeover].Should().BePositive();
-        world.Coverage[Happening.LongKeyHistory].Should().BePositive();
+        answers.Should().Equal(new ClientInput.JoinFailed(null));
     }
 
     [Fact]

@@ -2,8 +2,6 @@ using System.Net;
 using System.Text;
 using Blockchain.Cli.Treasurer;
 using Blockchain.Cli.Treasurer.Downloads;
-using Blockchain.Core.Protocol;
-using Blockchain.Tests.Operations;
 
 namespace Blockchain.Tests.Treasurer;
 
@@ -177,29 +175,6 @@ public sealed class DownloadTests
         (await desk.RefuseAsync("deposit", first with { Id = Guid.NewGuid(), Date = "" })).Should().Contain("date");
         (await desk.SendAsync("POST /page/deposit", first with { Amount = "21" })).Body
             .Should().Contain("\"outcome\":\"not-applied\"");
-    }
-
-    [Slow]
-    [Fact]
-    public async Task No_confirmation_locks_out_an_older_client()
-    {
-        await using Desk desk = await Desk.StartAsync(members: null);
-        await Site.QuitAsync(await desk.Site.MemberAsync("ann"));
-        await desk.Site.Bank.Service.ChangeAsync(
-            bank => (new BankInput.SetPolicy(bank.Policy with { Format4Accounts = [] }), true), default);
-        DepositOrder order = new(Guid.NewGuid(), "ann", "1", "2026-05-20", "", Reviewed: []);
-
-        ImportAnswer import =
-            await desk.PostAsync<ImportAnswer>("import", new ImportRequest([.. "name\nbo\n"u8], null, null));
-
-        import.Digest.Should().BeNull();
-        string[] errors =
-        [
-            await desk.RefuseAsync("download", Desk.Download(May, Payers)), import.Review!.Findings.Errors[0].Text,
-            await desk.RefuseAsync("deposit", order),
-        ];
-        errors.Should().AllSatisfy(error => error.Should().EndWith("Ask your operator to upgrade the ledger."));
-        (await desk.Site.StatusAsync()).Format.Should().Be(2);
     }
 
     [Slow]

@@ -152,13 +152,13 @@ public sealed class FormatTests
     [InlineData("2026-05-06", "READY")]
     public void The_day_of_the_import_may_be_the_treasurers_tomorrow(string date, string status) => DownloadPlan.Of(
         Read($"Date,IBAN,Amount\n{date},A1,1\n", Desk.Columns), "download-0",
-        new(0, 0, false, default, [new("ann", false, new(2026, 5, 5))], [], []),
+        new(0, 0, default, [new("ann", false, new(2026, 5, 5))], [], []),
         new(2, [], new(new() { ["A1"] = "ann" }, []))).Review.Rows[0].Status.Should().Be(status);
 
     [Fact]
     public void A_choice_of_format_1_does_not_hide_the_fee_of_its_row() => DownloadPlan.Of(
         Read("Date,IBAN,Amount,Fee\n2026-05-03,A1,25.00,0.35\n", Desk.Columns with { Outgoing = "Fee" }), "download-0",
-        new(0, 0, false, default, [new("ann", false, null)], [], []),
+        new(0, 0, default, [new("ann", false, null)], [], []),
         new(1, [], new([], new() { ["A1\n2026-05-03\n25.00\n1"] = "ann" }))).Review.Rows.Select(row => row.Status)
         .Should().Equal("READY", "WITHDRAW");
 
@@ -198,7 +198,7 @@ public sealed class FormatTests
             Desk.Columns with { Where = ["Kind=Giro"] });
 
         DownloadPlan plan = DownloadPlan.Of(
-            file, "download-0", new(0, 0, false, default, [new("ann", false, null)], [], []),
+            file, "download-0", new(0, 0, default, [new("ann", false, null)], [], []),
             new(2, [], new(new() { ["A1"] = "ann" }, [])));
 
         plan.Review.Warnings.Should().ContainSingle().Which.Should().EndWith("lines: 3");

@@ -30,6 +30,9 @@ internal sealed class Membership(
 
     private LedgerState Ledger => context.Ledger;
 
+    // The newer formats record booking times, which can never be taken back.
+    private bool IsUpgradeDue => Ledger.Format < context.State.Format && !clock.IsUnconfirmed;
+
     private long ViewAgeMs => line.ViewAgeMs;
 
     /// <summary>Whether the other members must go on waiting for a client: it is a member, and not about to be removed.
@@ -155,6 +158,11 @@ internal sealed class Membership(
         if (!gate.MayChangeView)
         {
             return;
+        }
+
+        if (IsUpgradeDue && !_isUrgent)
+        {
+            WantView("the ledger was upgraded");
         }
 
         bool isRoundDue = line.IsDue(_pending.Leavers), isPendingDue = IsPendingDue();
@@ -287,6 +295,11 @@ internal sealed class Membership(
 
     private void Append(ViewPlan plan, string cause)
     {
+        if (IsUpgradeDue)
+        {
+            writer.Upgrade(context.State.Format);
+        }
+
         (long from, int epoch) = (Ledger.Count, Ledger.Epoch);
         long unixMs = clock.ForView(isAttended: plan.Opened.Count > 0 || roster.Connected.Any());
         NewKey[] keys = [.. plan.Changes.Keys.Select(each => each.Key)];

@@ -23,8 +23,6 @@ internal sealed class Reconciliation
         {
             AcceptsViews = context.State.Policy.AwaitsAllAccounts,
             MaxMembers = context.State.MaxMembers,
-            FindOutdated = format => Ledger.Accounts.FirstOrDefault(each =>
-                !each.IsClosed && Gate!.InsistsOn(each.Id) && roster.VersionOf(each.Id)?.Reads(format) == false),
         };
         Recovery = new LedgerRecovery(context.Ledger, groups, context.Emit, OnRecovered)
         {

@@ -15,9 +15,6 @@ internal sealed class RecoveredGroups(LedgerState ledger, ISignatureScheme signa
 
     public int MaxMembers { get; init; } = Limits.Members;
 
-    /// <summary>Finds an account whose client is known not to read a block format.</summary>
-    public Func<byte, Account?> FindOutdated { get; init; } = static _ => null;
-
     /// <summary>The request or view change that begins at an offset; null if it is incomplete.</summary>
     /// <param name="isEnd">Whether no more blocks will follow.</param>
     public static List<Block>? Take(List<Block> blocks, int start, bool isEnd)
@@ -60,19 +57,13 @@ internal sealed class RecoveredGroups(LedgerState ledger, ISignatureScheme signa
     }
 
     /// <summary>Checks a valid group that no checkpoint covers, which its supplier could have made just now, against
-    /// what the operator can change: the bank's clock, the clients' versions and the suspensions.</summary>
+    /// what the operator can change: the bank's clock and the suspensions.</summary>
     public string? CheckPolicy(List<Block> group, int supplier, BankPolicy policy, long unixMs)
     {
         // No signature covers the booking time, and one far in the future would date every later block.
         if (group[0].BookedMs > Math.Max(unixMs + MaxClockSkewMs, ledger.Bookings.LatestMs))
         {
             return "it is dated more than a day ahead of the bank's clock";
-        }
-
-        if (group[0] is not OperatorBlock && group[0].Format > ledger.NextFormat
-            && FindOutdated(group[0].Format) is { } outdated)
-        {
-            return $"its format would lock out {outdated.Name}. Upgrade or release that client";
         }
 
         int signer = group[0].Key.Token.Client;

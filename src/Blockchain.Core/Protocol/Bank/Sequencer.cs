@@ -29,23 +29,11 @@ internal sealed class Sequencer(
         }
     }
 
-    /// <param name="order">Null to move the ledger to the format and nothing else.</param>
-    public void Book(OperatorOrder? order, byte format)
+    public void Book(OperatorOrder order)
     {
-        bool isDue = order is null ? Ledger.Format < format : Ledger.Check(order) == LedgerFault.None;
-        if (!isDue || !TryBeginOrder())
+        if (Ledger.Check(order) == LedgerFault.None && TryBeginOrder())
         {
-            return;
-        }
-
-        writer.Upgrade(Math.Max(format, order?.Format ?? 0));
-        writer.UnixMs = clock.UnixMs;
-        if (order is null)
-        {
-            membership.Record([], $"the ledger moves to format {format}");
-        }
-        else
-        {
+            writer.UnixMs = clock.UnixMs;
             membership.Record([Sign(order)], Wording.With(Ledger).Of(order));
         }
     }
@@ -61,7 +49,6 @@ internal sealed class Sequencer(
             return;
         }
 
-        writer.Upgrade(valid.Max(order => order.Format));
         writer.UnixMs = clock.UnixMs;
         membership.Record(
             [.. valid.Select((order, place) => Sign(order, place))],
@@ -79,7 +66,6 @@ internal sealed class Sequencer(
     {
         if (Ledger.CanImport(accounts) && TryBeginOrder())
         {
-            writer.Upgrade(Block.MandateFormat);
             membership.Import(accounts);
         }
     }

@@ -16,6 +16,11 @@ internal sealed class BatchOperations(
     {
         (attempt.IsList, attempt.Advice) = (true, OrderAdvice.List);
         IEnumerable<string> rowKeys = order.Rows.Select(row => row.Order?.Key ?? "");
+        if (!order.DryRun && (order.IsAtomic || order.IsCollection))
+        {
+            await copy.AwaitFormatAsync(order.IsCollection ? Block.MandateFormat : Block.BookkeepingFormat);
+        }
+
         if (order is { IsCollection: true, DryRun: false })
         {
             await copy.BeforeCollectingAsync(rowKeys, order.IsStrict);
@@ -50,11 +55,6 @@ internal sealed class BatchOperations(
                     RejectionCode.Unreachable,
                     $"line {overlap.Line}: the key {overlap.Order.Key} is pending outside this batch. The batch was "
                         + "not stored. Repeat it once that transfer has settled or been cancelled."));
-        }
-
-        if (order.IsAtomic && plan.Unpaid.Any() && await UpgradeAsync(plan, cancellation) is { } rejection)
-        {
-            return new BatchResult(BatchEnd.Rejected, plan, rejection);
         }
 
         if (BatchPlan.Sum(plan.Unpaid) > order.Reviewed)
@@ -171,12 +171,6 @@ internal sealed class BatchOperations(
 
         return plan.Items.Any(item => item.IsReplay) ? await new ClientQueries(session).RefuseIfStoppedAsync() : null;
     }
-
-    private async Task<Rejection?> UpgradeAsync(BatchPlan plan, CancellationToken cancellation) =>
-        await LedgerUpgrade.WouldAbortAsync(session, copy, new Money(plan.Unpaid.Sum(row => row.Order.Amount.Minor)))
-            ? new Rejection(
-                RejectionCode.Refused, "the batch needs more than the pending transfers leave. It was not submitted.")
-            : await LedgerUpgrade.EnsureAsync(session, Block.BookkeepingFormat, plan.Unpaid.Count(), cancellation);
 
     /// <param name="ends">What became of each unpaid row; null if the wait ended first.</param>
     private async Task<BatchResult> FinishAsync(BatchPlan plan, ClientEvent[]? ends)

@@ -153,15 +153,8 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
             : item;
     }
 
-    private BatchItem Abort(BatchItem item, Outcome outcome)
-    {
-        item = item with { Status = BatchStatus.Aborted, Outcome = outcome };
-
-        // An operation that fails never moves the ledger to a new format.
-        return Ledger.Format < Block.MandateFormat
-            ? Untracked(item)
-            : item with { RecordsFailure = !IsRecorded(item.Transfer) };
-    }
+    private BatchItem Abort(BatchItem item, Outcome outcome) =>
+        item with { Status = BatchStatus.Aborted, Outcome = outcome, RecordsFailure = !IsRecorded(item.Transfer) };
 
     private BatchItem Untracked(BatchItem item) => IsRecorded(item.Transfer)
         ? item

@@ -62,6 +62,19 @@ internal sealed class CopyGuard(IClientSession session, TimeProvider time, Requi
             .Except(process.Pending.Select(transfer => transfer.PaymentKey)).Any();
     }
 
+    /// <summary>A bank upgrades an older ledger with its first view, which an idle one makes only for a client that
+    /// wants to pay. Until the copy has that view, whatever needs the format is refused.</summary>
+    public async Task AwaitFormatAsync(byte format)
+    {
+        long since = time.GetTimestamp();
+        while (session.BankReachable && time.GetElapsedTime(since) < BankWait.Patience
+            && await session.ReadAsync(process => process.Ledger.Format < format))
+        {
+            await session.EnrollAsync(caller.Cancellation);
+            await Task.Delay(BankWait.LookAgain, time, caller.Cancellation);
+        }
+    }
+
     /// <summary>Drops the mark, because the answer is the outcome of what was submitted.</summary>
     public void OnOutcome() => State = CopyState.Current;
 

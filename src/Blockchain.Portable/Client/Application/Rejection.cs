@@ -31,7 +31,7 @@ internal enum RejectionCode
     /// <summary>The bank cannot be reached. Nothing was stored, so a retry is safe.</summary>
     Unreachable,
 
-    /// <summary>The operation needs a newer ledger format, and only the operator can move the ledger to it.</summary>
+    /// <summary>The operation needs a newer format than this client's copy of the ledger has.</summary>
     UpgradeRequired,
 
     /// <summary>The idempotency key belongs to a held transfer.</summary>
@@ -89,6 +89,7 @@ internal sealed record Rejection(RejectionCode Code, string Summary, Advice? Adv
     {
         SubmitFault.Cancelled => new(RejectionCode.Cancelled, Wording.Of(fault)),
         SubmitFault.Stopped => new(RejectionCode.Stopping, $"refused: {Wording.Of(fault)}"),
+        SubmitFault.OldFormat => new(RejectionCode.UpgradeRequired, $"refused: {Wording.Of(fault)}"),
         SubmitFault.UnknownAccount => Refused("refused: there is no such client.", Advice.ListAccounts),
         _ => Refused($"refused: {Wording.Of(fault)}"),
     };

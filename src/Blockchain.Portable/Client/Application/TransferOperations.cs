@@ -32,7 +32,7 @@ internal sealed class TransferOperations(
         using (await keys.Locks.AcquireAsync([order.Key]))
         {
             attempt.Begin();
-            (check, result) = await CheckAndSubmitAsync(order, cancellation);
+            (check, result) = await CheckAndSubmitAsync(order);
         }
 
         if (result is TransferResult.Accepted)
@@ -218,8 +218,7 @@ internal sealed class TransferOperations(
             : null;
 
     /// <returns>No result if the check has found a rejection or an earlier attempt.</returns>
-    private async Task<(OrderCheck Check, TransferResult? Result)> CheckAndSubmitAsync(
-        TransferOrder order, CancellationToken cancellation)
+    private async Task<(OrderCheck Check, TransferResult? Result)> CheckAndSubmitAsync(TransferOrder order)
     {
         // Terms may need a call to the bank first.
         (OrderCheck check, SubmitResult? submitted) = await session.CheckAndSubmitAsync(
@@ -232,7 +231,7 @@ internal sealed class TransferOperations(
             return (check, ResultOf(check.Transfer, submitted));
         }
 
-        return (check, check.IsNew ? await SubmitWithTermsAsync(order, check.Transfer, cancellation) : null);
+        return (check, check.IsNew ? await SubmitWithTermsAsync(order, check.Transfer) : null);
     }
 
     private Task<OrderCheck> CheckAsync(TransferOrder order, bool isListRow = false) =>
@@ -272,19 +271,9 @@ internal sealed class TransferOperations(
         return await queries.RefuseIfStoppedAsync() is { } stopped ? new TransferResult.Rejected(stopped) : result;
     }
 
-    private async Task<TransferResult> SubmitWithTermsAsync(
-        TransferOrder order, Transfer transfer, CancellationToken cancellation)
+    private async Task<TransferResult> SubmitWithTermsAsync(TransferOrder order, Transfer transfer)
     {
-        if (await LedgerUpgrade.FindAbortAsync(session, copy, transfer) is { } outcome)
-        {
-            return new TransferResult.Unrecorded(transfer, outcome);
-        }
-
-        if (await LedgerUpgrade.EnsureAsync(session, transfer.Terms!.Format, 1, cancellation) is { } outdated)
-        {
-            return new TransferResult.Rejected(outdated);
-        }
-
+        await copy.AwaitFormatAsync(transfer.Terms!.Format);
         _retry = transfer.Terms is TransferTerms.Collection ? new RetryWatch(keys) : null;
         return ResultOf(transfer, await session.SubmitAsync(PaymentOrder.Of(transfer, _retry?.Of(order), order.Call)));
     }

@@ -85,14 +85,6 @@ internal sealed class BankCalls : IDisposable
         }
     }
 
-    /// <summary>Asks the bank to move the ledger to a format.</summary>
-    public async Task UpgradeAsync(Hash ledger, int account, byte format, CancellationToken cancellationToken)
-    {
-        using IUpgradeApi bank = Rest.Connect<IUpgradeApi>(Address, WireJson.Default);
-        Signature signature = _keys.Sign(UpgradeBody.Digest(ledger, account, format));
-        await bank.UpgradeAsync(new UpgradeBody(account, signature.ToString()) { Format = format }, cancellationToken);
-    }
-
     /// <summary>Makes sure that who answers at the bank's address keeps the client's ledger.</summary>
     /// <exception cref="CliException">It keeps another.</exception>
     public async Task DemandLedgerAsync(Hash known, CancellationToken cancellationToken)

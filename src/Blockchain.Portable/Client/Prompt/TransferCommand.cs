@@ -155,7 +155,6 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, Scri
             Unsettled(preview.Transfer, "READY", null, wording, dryRun: true),
         TransferResult.Preview preview =>
             Unsettled(preview.Transfer, "ABORT", preview.Outcome.Reason(), wording, dryRun: true),
-        TransferResult.Unrecorded aborted => Unsettled(aborted.Transfer, "ABORT", aborted.Outcome.Reason(), wording),
         TransferResult.Pending pending => Unsettled(pending.Transfer, "PENDING", null, wording),
         TransferResult.Cancelled => Replies.Of(Rejection.Of(SubmitFault.Cancelled)),
         TransferResult.Rejected rejected => Replies.Of(rejected.Reason),

@@ -167,13 +167,6 @@ internal sealed partial class ClientService
     }
 
     /// <inheritdoc/>
-    public async Task UpgradeLedgerAsync(byte format, CancellationToken cancellationToken)
-    {
-        (Hash ledger, int account) = await ReadAsync(process => (process.Ledger.LedgerId, process.Id));
-        await calls.UpgradeAsync(ledger, account, format, cancellationToken);
-    }
-
-    /// <inheritdoc/>
     public void Join()
     {
         _join.Request();

@@ -123,10 +123,6 @@ internal interface IClientSession
     /// <summary>Whether this is a group's bank, and the client's current key has no known backup.</summary>
     bool LacksBackup { get; }
 
-    /// <summary>Asks the bank to move the ledger to format 3 or 4.</summary>
-    /// <exception cref="ApiException">The operator has to confirm it (409).</exception>
-    Task UpgradeLedgerAsync(byte format, CancellationToken cancellationToken);
-
     /// <summary>Cancels a pending transfer. Completes when the cancellation is on disk.</summary>
     /// <returns>False if it is not pending, or the bank may already have received it.</returns>
     Task<bool> CancelAsync(TransferId id);

@@ -5,17 +5,15 @@ namespace Blockchain.Host.Http;
 /// <summary>A deposit. Unknown members are refused, because a misspelled key would let a retry count twice.</summary>
 /// <param name="Account">The account's name or number.</param>
 /// <param name="Key">The idempotency key.</param>
-/// <param name="Confirm">Whether to move the ledger to format 3 even if that locks out older clients.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record DepositBody(
-    string Account, string Amount, string? Memo = null, string? Key = null, bool Confirm = false)
+public sealed record DepositBody(string Account, string Amount, string? Memo = null, string? Key = null)
 {
     /// <summary>Whether to accept a deposit that resembles an earlier one of its account and amount: by its date, or by
     /// a key that differs only in letter case or quotation marks.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AllowSimilar { get; init; }
 
-    /// <summary>The value date, as YYYY-MM-DD; omitted for none. It needs ledger format 4.</summary>
+    /// <summary>The value date, as YYYY-MM-DD; omitted for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Date { get; init; }
 
@@ -30,9 +28,11 @@ public sealed record DepositBody(
 
 /// <summary>A credit limit; the members are those of <see cref="DepositBody"/>.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record LimitBody(string Account, string Amount, bool Confirm = false);
+public sealed record LimitBody(string Account, string Amount);
 
-/// <summary>An account to close; the members are those of <see cref="DepositBody"/>.</summary>
+/// <summary>An account to close.</summary>
+/// <param name="Account">The account's name or number.</param>
+/// <param name="Confirm">Whether to accept leaving a collection unpaid or an account unguarded.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record CloseBody(string Account, bool Confirm = false)
 {
@@ -41,7 +41,7 @@ public sealed record CloseBody(string Account, bool Confirm = false)
     public bool DryRun { get; init; }
 
     /// <summary>Whether to refuse if it would leave a collection unpaid or an account unguarded; true if omitted.
-    /// <c>confirm</c> accepts that too.</summary>
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? Strict { get; init; }
 }

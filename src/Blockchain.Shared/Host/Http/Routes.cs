@@ -34,9 +34,6 @@ public static class BankRoutes
     /// <summary>POST: give an account another key.</summary>
     public const string Keys = "/keys";
 
-    /// <summary>POST: move the ledger to format 3.</summary>
-    public const string Upgrade = "/upgrade";
-
     /// <summary>POST: show where a chain diverges from the ledger.</summary>
     internal const string ForkReport = "/fork-report";
 

@@ -25,7 +25,6 @@ namespace Blockchain.Host.Http;
 [JsonSerializable(typeof(JoinAnswerDto))]
 [JsonSerializable(typeof(LeaveBody))]
 [JsonSerializable(typeof(NewKeyBody))]
-[JsonSerializable(typeof(UpgradeBody))]
 [JsonSerializable(typeof(ProblemDto))]
 [JsonSerializable(typeof(TransferAnswer))]
 [JsonSerializable(typeof(UnsettledAnswer))]
