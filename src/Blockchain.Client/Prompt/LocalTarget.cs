@@ -61,7 +61,7 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
     public async Task<Reply> RunAsync(
         Command command, string source, WriteAttempt attempt, CancellationToken cancellation)
     {
-        if (command is Command.Cancel)
+        if (command is CancelCommand)
         {
             if (await _wait.UntilCheckedAsync(cancellation) is { } unreachable)
             {

@@ -199,19 +199,19 @@ internal sealed class PromptSession : IDisposable
                 case null:
                     _editor.Notice($"  {read.Fault!.Message}");
                     break;
-                case Command.Exit:
+                case ExitCommand:
                     return true;
-                case Command.Clear:
+                case ClearCommand:
                     _editor.Clear();
                     break;
-                case Command.Transfer { Wait: false } transfer:
+                case PlaceOrder { Wait: false } transfer:
                     await SubmitAsync(transfer, read.Source, cancellationToken);
                     break;
                 default:
                     Reply reply = await Confirmation.RunAsync(
                         read.Command, (step, _) => _runner.RunAsync(step, cancellationToken), _ask, cancellationToken);
                     _watch.Listed = reply.IsError ? [] : _watch.Listed;
-                    if (reply.Json is not TransferAnswer { Replayed: false } || read.Command is Command.SendHeld)
+                    if (reply.Json is not TransferAnswer { Replayed: false } || read.Command is SendHeld)
                     {
                         Show(reply.WithoutSecretsOf(read.Source));
                     }
@@ -228,11 +228,11 @@ internal sealed class PromptSession : IDisposable
     }
 
     // What comes of it is told as it happens.
-    private async Task SubmitAsync(Command.Transfer transfer, string? source, CancellationToken cancellationToken)
+    private async Task SubmitAsync(PlaceOrder transfer, string? source, CancellationToken cancellationToken)
     {
         Reply accepted = new(ExitCode.Done, [], transfer);
         Reply reply = await Confirmation.RunAsync(
-            transfer, async (step, _) => (await _runner.SubmitAsync((Command.Transfer)step)).Answered ?? accepted, _ask,
+            transfer, async (step, _) => (await _runner.SubmitAsync((PlaceOrder)step)).Answered ?? accepted, _ask,
             cancellationToken);
         if (reply != accepted)
         {

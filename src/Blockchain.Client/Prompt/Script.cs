@@ -57,7 +57,7 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
     public async Task<int> RunAsync(IScriptTarget target, CancellationToken cancellation)
     {
         ListDialog? dialog = ReadAnswer is null ? null : new(Notice, question => AskAsync(question, cancellation));
-        while (await PeekAsync(target, cancellation) is { Command: not Command.Exit } read)
+        while (await PeekAsync(target, cancellation) is { Command: not ExitCommand } read)
         {
             WriteAttempt attempt = new() { Advice = OrderAdvice.Single };
 

@@ -148,7 +148,7 @@ internal sealed class CommandServer(ClientApplication app, ClientFolder folder)
                     ExitCode.Usage, "command", "the running client does not know this command. Restart it to upgrade.");
             }
 
-            command = command is Command.Pay pay ? pay with { Content = request.File ?? [] } : command;
+            command = command is PayList pay ? pay with { Content = request.File ?? [] } : command;
             command = command with { Attendance = request.Attendance, IsScripted = request.IsScripted };
             submits = command.Requirement.Submits;
             CommandRunner runner = new(app, line => notices.TryWrite(line)) { Attempt = attempt, Call = call };

@@ -39,7 +39,7 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
             return Replies.Of(unreachable);
         }
 
-        if (command is Command.Pay or Command.CollectOwed)
+        if (command is PayList or CollectOwed)
         {
             (attempt.IsList, attempt.Advice) = (true, OrderAdvice.List);
         }
@@ -57,7 +57,7 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
     private async Task<Reply> SendAsync(
         Command command, string source, WriteAttempt attempt, CancellationToken cancellation)
     {
-        Command.Pay? pay = command as Command.Pay;
+        PayList? pay = command as PayList;
 
         Uri address = Find() ?? throw new ClientGoneException();
         using DeferredBodyHandler handler = new(address, attempt.Begin);

@@ -21,7 +21,7 @@ public sealed class DelayTests
     public void Commands_set_the_delay_of_each_peer(string line, double second, double third)
     {
         PeerDelays delays = CommandParser.Parse(line).Aggregate(
-            PeerDelays.None, (before, read) => before.With(((Command.Delay)read.Command!).Change!, _process.Ledger));
+            PeerDelays.None, (before, read) => before.With(((DelayCommand)read.Command!).Change!, _process.Ledger));
 
         delays.Of(2, _process.Ledger).TotalSeconds.Should().Be(second);
         delays.Of(3, _process.Ledger).TotalSeconds.Should().Be(third);

@@ -1,6 +1,6 @@
 using Blockchain.Client;
+using Blockchain.Client.Application;
 using Blockchain.Client.Prompt;
-using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
@@ -45,7 +45,7 @@ public sealed class PaymentKeyTests
     // Null when the client fell before it could answer.
     private static async Task<Reply?> PayAsync(ClientHost client, string key)
     {
-        Command.Transfer transfer = new(new AccountWord(0, "bob"), new Money(10), "an invoice", true, key);
+        PlaceOrder transfer = new(new MoneyOrder("bob", "0.10") { Memo = "an invoice", Key = key }, DryRun: false);
         CommandRunner runner = new(client.Session, TimeProvider.System);
         try
         {

@@ -25,7 +25,7 @@ public sealed class SubmissionTests
         await FluentActions.Awaiting(() => SubmitAsync(_ => null)).Should().ThrowAsync<OperationCanceledException>();
         alice.Service.IsKnownMember.Should().BeFalse();
 
-        Task<SubmitResult?> SubmitAsync(Func<ClientProcess, PaymentOrder?> decide) =>
+        Task<SubmitResult?> SubmitAsync(Func<ClientProcess, Transfer?> decide) =>
             alice.Session.TrySubmitAsync(decide).WaitAsync(SmallNetwork.Patience);
     }
 

@@ -13,7 +13,7 @@ public sealed class CopyModelTests
     [Fact]
     public void Every_command_and_route_is_among_the_requests()
     {
-        typeof(Command).Assembly.GetTypes().Where(type => type.BaseType == typeof(Command))
+        typeof(Command).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(Command)) && !type.IsAbstract)
             .Except(Request.All.Select(request => request.Command?.GetType())).Should().BeEmpty();
         OwnerRoutes.All.Except(Request.All.Where(each => each.Adapter == Adapter.Http).Select(one => one.Route?.Route))
             .Should().BeEmpty();
@@ -116,7 +116,7 @@ public sealed class CopyModelTests
         if (answer.IsMarked)
         {
             // 'cancel' does not wait for the bank, so a client that has not joined has not caught up either.
-            bool skipsCatchUp = situation == Situation.OneShot && request.Command is Command.Cancel;
+            bool skipsCatchUp = situation == Situation.OneShot && request.Command is CancelCommand;
             (HasFault(situation) || skipsCatchUp).Should().BeTrue("a current copy needs no mark");
             answer.IsIncomplete.Should().Be(situation == Situation.Downloading, answer.Marks);
             return;
@@ -127,7 +127,7 @@ public sealed class CopyModelTests
 
         // The prompt shows a member's blocks without asking the bank, so only a lost link marks them.
         bool isUnasked =
-            trustsLink && request is { Adapter: Adapter.Prompt, Command: Command.Chain or Command.History };
+            trustsLink && request is { Adapter: Adapter.Prompt, Command: ChainCommand or HistoryCommand };
         if (!hasGivenUp && !isInWindow && !isUnasked)
         {
             Answer current = await AskCurrentCopyAsync(seed, situation, request);

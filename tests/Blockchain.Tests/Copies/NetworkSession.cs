@@ -126,15 +126,16 @@ internal sealed class NetworkSession : IPartialSession, ISyncTarget
 
     public Task<T> ReadAsync<T>(Func<ClientProcess, T> read) => Task.FromResult(read(Process));
 
-    public async Task<SubmitResult?> TrySubmitAsync(Func<ClientProcess, PaymentOrder?> decide) =>
-        decide(Process) is { } order ? await SubmitAsync(order) : null;
+    public async Task<SubmitResult?> TrySubmitAsync(
+        Func<ClientProcess, Transfer?> decide, Recheck? recheck, ScriptCall? call) =>
+        decide(Process) is { } draft ? await SubmitAsync(draft, recheck) : null;
 
     public Task<SubmitResult> SubmitAsync(int to, Money amount, string memo, string paymentKey = "") =>
-        SubmitAsync(new PaymentOrder(to, amount, memo, paymentKey));
+        SubmitAsync(new Transfer(default, Process.Id, to, amount, memo, 0, paymentKey));
 
-    public async Task<SubmitResult> SubmitAsync(PaymentOrder order)
+    public async Task<SubmitResult> SubmitAsync(Transfer draft, Recheck? recheck = null, ScriptCall? call = null)
     {
-        ClientInput.Submit submit = ToInput(order);
+        ClientInput.Submit submit = ToInput(draft, recheck);
         Task<ClientEvent[]> end = SubmitAsync([submit]);
         SubmitFault? fault = end.IsCompleted ? ((await end)[0] as ClientEvent.Rejected)?.Reason : null;
         return new SubmitResult(submit.Id, fault, SettleAsync());
@@ -143,12 +144,12 @@ internal sealed class NetworkSession : IPartialSession, ISyncTarget
             (await end)[0] as ClientEvent.Settled ?? throw new OperationCanceledException();
     }
 
-    public Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<PaymentOrder> orders) =>
-        SubmitAsync([.. orders.Select(ToInput)]);
+    public Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<Transfer> drafts, Recheck? recheck) =>
+        SubmitAsync([.. drafts.Select(draft => ToInput(draft, recheck))]);
 
-    public Task<ClientEvent[]> SubmitAtomicAsync(IReadOnlyList<PaymentOrder> orders)
+    public Task<ClientEvent[]> SubmitAtomicAsync(IReadOnlyList<Transfer> drafts)
     {
-        ClientInput.Submit[] rows = [.. orders.Select(ToInput)];
+        ClientInput.Submit[] rows = [.. drafts.Select(draft => ToInput(draft, null))];
         TransferTerms.Atomic batch = new(rows[0].Id, rows.Length);
         return SubmitAsync([.. rows.Select(row => row with { Terms = batch })]);
     }
@@ -244,16 +245,12 @@ internal sealed class NetworkSession : IPartialSession, ISyncTarget
     public Task<VerifyResult> VerifyAsync(CancellationToken cancellationToken) =>
         Task.FromResult(new VerifyResult(Process.Ledger.Count, Process.Ledger.Head, default, "not compared", null));
 
-    private ClientInput.Submit ToInput(PaymentOrder order)
+    private ClientInput.Submit ToInput(Transfer draft, Recheck? recheck)
     {
         TransferId id = new((UInt128)(1_000_000 + _ends.Count));
         _ends[id] = new();
-        Rechecks.Add(id, order);
-        return new(id, order.To, order.Amount, order.Memo, _network.NowMs, order.PaymentKey)
-        {
-            Terms = order.Terms,
-            From = order.From,
-        };
+        Rechecks.Add(id, draft.PaymentKey, recheck);
+        return ClientInput.Submit.Of(draft, id, _network.NowMs);
     }
 
     private Task<ClientEvent[]> SubmitAsync(ClientInput.Submit[] submits)

@@ -1,4 +1,3 @@
-using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Tests.Network;
@@ -15,10 +14,9 @@ public sealed class RechecksTests
         NetworkSession session = new(network, 1, TimeProvider.System, folder.Path);
         TransferId byHand = network.Pay(2, 1, "1.00");
         network.Deliver<PeerMessage.Request>(2, 1);
-        await session.SubmitAsync(new PaymentOrder(3, new Money(5_00), "", "may")
-        {
-            Recheck = process => transfer => process.Ledger.TryFind(byHand, out _, out _) ? "paid" : null,
-        });
+        await session.SubmitAsync(
+            new Transfer(default, 1, 3, new Money(5_00), "", 0, "may"),
+            process => transfer => process.Ledger.TryFind(byHand, out _, out _) ? "paid" : null);
 
         network.Run(only: message => (message.From, message.To) != (3, 1));
         network.RunFor(500);
@@ -35,7 +33,7 @@ public sealed class RechecksTests
         TestNetwork network = new(clients: 2);
         NetworkSession session = new(network, 1, TimeProvider.System, folder.Path);
         string? cause = null;
-        await session.SubmitAsync(new PaymentOrder(2, new Money(5_00), "", "may") { Recheck = _ => _ => cause });
+        await session.SubmitAsync(new Transfer(default, 1, 2, new Money(5_00), "", 0, "may"), _ => _ => cause);
         network.RunUntil<ToBank.Apply>(1, 0);
         network.Lose(network.Find<ToBank.Apply>(1, 0));
 

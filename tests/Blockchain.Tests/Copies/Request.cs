@@ -108,7 +108,7 @@ internal sealed record Request(Adapter Adapter, string Text)
     private async Task<Answer> TypeAsync(ClientApplication app)
     {
         List<string> notices = [];
-        Command command = Command is Command.Pay pay ? pay with { Content = Content } : Command!;
+        Command command = Command is PayList pay ? pay with { Content = Content } : Command!;
         CommandRunner runner = new(app, notices.Add, columns: Adapter == Adapter.Prompt ? () => 80 : null);
         Reply? reply = null;
         if (Adapter == Adapter.Prompt)

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Blockchain.Cli.Verbs;
+using Blockchain.Client.Application;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
 using Blockchain.Commands.Settings;
@@ -9,7 +10,6 @@ using Blockchain.Core.Ledger;
 using Blockchain.Host.Keys;
 using Blockchain.Simulator.Worlds;
 using Microsoft.Extensions.Options;
-using PromptCommand = Blockchain.Client.Prompt.Command;
 using Texts = Blockchain.Commands.Settings.Texts;
 
 namespace Blockchain.Tests.Fuzzing;
@@ -109,9 +109,9 @@ internal static class TextTargets
             {
                 fault.Message.Length.Should().BeInRange(1, LongestMessage);
             }
-            else if (result.Command is PromptCommand.Transfer transfer)
+            else if (result.Command is PlaceOrder { Order: MoneyOrder transfer })
             {
-                transfer.Amount.IsTransferable.Should().BeTrue();
+                transfer.Money.IsTransferable.Should().BeTrue();
                 Characters.Count(transfer.Memo).Should().BeLessThanOrEqualTo(Limits.MemoCharacters);
             }
         }

@@ -197,7 +197,7 @@ public sealed class ClientFileAdviceTests : IAsyncLifetime
         using PeerHandshakeLogTests.Warnings log = new();
         _alice.Running.Services.GetRequiredService<ILoggerFactory>().AddProvider(log);
         ClientApplication app = _alice.Running.Application;
-        Command.Transfer transfer = (Command.Transfer)CommandParser.Parse("t bob 1 --key k")[0].Command!;
+        PlaceOrder transfer = (PlaceOrder)CommandParser.Parse("t bob 1 --key k")[0].Command!;
 
         ApiResponse answer = await app.AnswerAsync(
             Requirement.Transfer, new DefaultHttpContext().Request.ToApi(), async op =>

@@ -121,7 +121,7 @@ public sealed class WriteOutcomeTests
         {
             AdminConsole console = AdminConsole.None;
             CommandRunner runner = new(club["ann"].Running.Application, null) { Attempt = new() };
-            await runner.RunAsync(new Command.Pay(list, DryRun: false), default);
+            await runner.RunAsync(new PayList(list, DryRun: false), default);
             await club.Site.AdminAsync(console, "deposit", list);
             (runner.Attempt.Outcome, console.Attempt.Outcome).Should().Be((WriteOutcome.Applied, WriteOutcome.Applied));
         }
@@ -135,7 +135,7 @@ public sealed class WriteOutcomeTests
     [InlineData("rent --key k")]
     public void The_advised_form_of_a_memo_is_only_text(string memo) =>
         CommandParser.Parse($"t bob 1 --memo=\"{memo}\"").Single().Command.Should()
-            .BeEquivalentTo(new { Memo = memo, DryRun = false, PaymentKey = "" });
+            .BeEquivalentTo(new { DryRun = false, Order = new { Memo = memo, Key = (string?)null } });
 
     [Fact]
     public async Task An_import_whose_invitations_cannot_be_written_is_applied()

@@ -1,7 +1,6 @@
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Client;
-using Blockchain.Client.Service;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
@@ -118,7 +117,7 @@ public sealed class GuardianTests
         // Only the approval, as if the command had been interrupted before the correction.
         Setting approval =
             await club["cem"].Service.ReadAsync(process => process.Ledger.Find(1)!.Mandate.Approvals[0].Approval);
-        await club["cem"].Session.SubmitAllAsync([new PaymentOrder(0, Money.Zero, "", "") { Terms = approval }]);
+        await club["cem"].Session.SubmitAllAsync([new(default, 0, 0, Money.Zero, "", 0) { Terms = approval }]);
         await SmallNetwork.UntilAsync(club["ben"], process => process.Ledger.Find(1)!.Mandate.Approvals.Count == 2);
         (await DueAsync("ben"), await DueAsync("cem")).Should().Be((1, 1), "the correction is still to be made");
 
@@ -157,8 +156,8 @@ public sealed class GuardianTests
 
         (await club.RunAsync("ben", "t cem 1; mandate")).Should().Contain("1 of 2 approvals (cem)");
 
-        static PaymentOrder Approval(int account, KeyPair keys) =>
-            new(0, Money.Zero, "", "") { Terms = new Setting.ApproveKey(account, keys.PublicKey) };
+        static Transfer Approval(int account, KeyPair keys) =>
+            new(default, 0, 0, Money.Zero, "", 0) { Terms = new Setting.ApproveKey(account, keys.PublicKey) };
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using Blockchain.Client;
-using Blockchain.Client.Service;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -195,7 +194,7 @@ public sealed class SuspensionTests
         if (isFromEarlierRun)
         {
             await club["club"].Service.SubmitAsync(
-                new PaymentOrder(1, new Money(1_00), "", "") { From = 2, Terms = new TransferTerms.Collection() });
+                new Transfer(default, 2, 1, new Money(1_00), "", 0) { Terms = new TransferTerms.Collection() });
             await club["club"].DisposeAsync();
             await club.Site.AdminAsync("suspend", "ann");
             await club.JoinAsync("club");

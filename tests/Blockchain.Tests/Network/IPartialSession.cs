@@ -46,7 +46,8 @@ internal interface IPartialSession : IClientSession
 
     ValueTask IClientSession.SendHeldAsync(TransferId id) => ValueTask.CompletedTask;
 
-    async Task<SubmitResult?> IClientSession.TrySubmitAsync(Func<ClientProcess, PaymentOrder?> decide) =>
+    async Task<SubmitResult?> IClientSession.TrySubmitAsync(
+        Func<ClientProcess, Transfer?> decide, Recheck? recheck, ScriptCall? call) =>
         await ReadAsync(decide) is { } order ? await SubmitAsync(order) : null;
 
     async Task<bool> IClientSession.TrySyncAsync(TimeSpan timeout, CancellationToken cancel)
@@ -63,11 +64,12 @@ internal interface IPartialSession : IClientSession
 
     Task<MemberDto[]> IClientSession.FollowersAsync(CancellationToken cancel) => Task.FromResult<MemberDto[]>([]);
 
-    Task<SubmitResult> IClientSession.SubmitAsync(PaymentOrder order) => order.Terms is null
-        ? SubmitAsync(order.To, order.Amount, order.Memo, order.PaymentKey)
-        : throw new NotSupportedException();
+    Task<SubmitResult> IClientSession.SubmitAsync(Transfer order, Recheck? recheck, ScriptCall? call) =>
+        order.Terms is null
+            ? SubmitAsync(order.To, order.Amount, order.Memo, order.PaymentKey)
+            : throw new NotSupportedException();
 
-    Task<ClientEvent[]> IClientSession.SubmitAtomicAsync(IReadOnlyList<PaymentOrder> orders) =>
+    Task<ClientEvent[]> IClientSession.SubmitAtomicAsync(IReadOnlyList<Transfer> orders) =>
         throw new NotSupportedException();
 
     Task<bool> IClientSession.CancelAsync(TransferId id) => Task.FromResult(false);

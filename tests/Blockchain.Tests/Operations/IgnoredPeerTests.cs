@@ -79,5 +79,6 @@ public sealed class IgnoredPeerTests : IAsyncLifetime
         _alice.Running.Services.GetRequiredService<Inbox>().PostAsync(input, default).AsTask();
 
     private Task<Reply> WhyAsync() =>
-        new CommandRunner(_alice.Session, TimeProvider.System).RunAsync(new Command.Why(), default);
+        new CommandRunner(_alice.Session, TimeProvider.System)
+            .RunAsync(CommandParser.Parse("why")[0].Command!, default);
 }

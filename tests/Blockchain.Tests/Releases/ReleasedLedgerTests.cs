@@ -183,8 +183,10 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
             (bank, _) => AdminCommands.All.Single(command => command.Name == "upgrade")
                 .Parse((string[])[])(bank, default),
             string.Empty);
-        await SubmitAsync(clients[1], new(0, Money.Zero, "", "") { Terms = new Setting.Allow(1, new Money(1)) });
-        await SubmitAsync(clients[0], new(1, new(1), "dues", "") { From = 2, Terms = new TransferTerms.Collection() });
+        await SubmitAsync(
+            clients[1], new(default, 2, 0, Money.Zero, "", 0) { Terms = new Setting.Allow(1, new Money(1)) });
+        await SubmitAsync(
+            clients[0], new(default, 2, 1, new(1), "dues", 0) { Terms = new TransferTerms.Collection() });
 
         await network.StopBankAsync();
         string[] all = SourcesOf(network);
@@ -197,7 +199,7 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
 
         ShouldPassPython(file);
 
-        static async Task SubmitAsync(ClientHost client, PaymentOrder order)
+        static async Task SubmitAsync(ClientHost client, Transfer order)
         {
             await SmallNetwork.UntilAsync(client, process => process.Ledger.Format == Block.MandateFormat);
             SubmitResult result = await client.Service.SubmitAsync(order);

@@ -110,7 +110,7 @@ internal sealed class FakeSession(TestNetwork network, int id) : IPartialSession
         });
     }
 
-    public Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<PaymentOrder> orders)
+    public Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<Transfer> orders, Recheck? recheck)
     {
         TransferId[] ids = [.. orders.Select(_ => new TransferId(Interlocked.Increment(ref _ids)))];
         return SubmitResult.FollowAllAsync(Events, ids, () =>

@@ -16,16 +16,7 @@ internal sealed class BatchOperations(
     {
         (attempt.IsList, attempt.Advice) = (true, OrderAdvice.List);
         IEnumerable<string> rowKeys = order.Rows.Select(row => row.Order?.Key ?? "");
-        if (!order.DryRun && (order.IsAtomic || order.IsCollection))
-        {
-            await copy.AwaitFormatAsync(order.IsCollection ? Block.MandateFormat : Block.BookkeepingFormat);
-        }
-
-        if (order is { IsCollection: true, DryRun: false })
-        {
-            await copy.BeforeCollectingAsync(rowKeys, order.IsStrict);
-        }
-
+        await PrepareCopyAsync(order, rowKeys);
         using IDisposable held = await keys.Locks.AcquireAsync(rowKeys);
         BatchPlan plan = await BatchPlanner.PlanAsync(order, session, keys);
         if (await FindObstacleAsync(plan) is { } obstacle)
@@ -65,11 +56,12 @@ internal sealed class BatchOperations(
 
         order.Paying?.Invoke(plan);
         int before = await CountKeyedAsync();
-        PaymentOrder[] orders = OrdersOf(plan, order);
+        Transfer[] orders = [.. plan.Submitted.Select(item => item.Transfer)];
+        Recheck? recheck = order.IsCollection ? _retries.Of(order) : null;
         attempt.Begin();
         Task<ClientEvent[]> paying = orders.Length == 0 ? Task.FromResult<ClientEvent[]>([])
             : order.IsAtomic ? session.SubmitAtomicAsync(orders)
-            : session.SubmitAllAsync(orders);
+            : session.SubmitAllAsync(orders, recheck);
 
         // The rows are in the event loop's inbox, so whoever resolves their keys next finds them pending.
         held.Dispose();
@@ -154,10 +146,17 @@ internal sealed class BatchOperations(
     private static bool IsLeftToLedger(BatchItem item) =>
         item.IsSubmitted || item.Status is BatchStatus.Pending or BatchStatus.PaidBefore;
 
-    private PaymentOrder[] OrdersOf(BatchPlan plan, BatchOrder order)
+    private async Task PrepareCopyAsync(BatchOrder order, IEnumerable<string> rowKeys)
     {
-        Recheck? recheck = order.IsCollection ? _retries.Of(order) : null;
-        return [.. plan.Submitted.Select(item => PaymentOrder.Of(item.Transfer, recheck))];
+        if (order is { IsCollection: true, DryRun: false })
+        {
+            await copy.AwaitFormatAsync(Block.MandateFormat);
+            await copy.BeforeCollectingAsync(rowKeys, order.IsStrict);
+        }
+        else if (order is { IsAtomic: true, DryRun: false })
+        {
+            await copy.AwaitFormatAsync(Block.BookkeepingFormat);
+        }
     }
 
     private async Task<Rejection?> FindObstacleAsync(BatchPlan plan)

@@ -1,5 +1,6 @@
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Application;
 
@@ -8,6 +9,14 @@ namespace Blockchain.Client.Application;
 /// <param name="Terms">Null for a plain transfer.</param>
 internal sealed record MoneyOrder(string Other, string Amount, TransferTerms? Terms = null) : Order
 {
+    private readonly (Money Value, string? Error) _amount = Parse(Amount);
+
+    /// <summary>As it was written.</summary>
+    public string Amount { get; } = Amount;
+
+    /// <summary>The amount of a valid order.</summary>
+    public Money Money => _amount.Value;
+
     /// <summary>Whether its key could be that of a failed collection. Only the ledger shows if it is.</summary>
     public bool MayBeRetry => Terms is TransferTerms.Collection && Key is not null;
 
@@ -18,11 +27,14 @@ internal sealed record MoneyOrder(string Other, string Amount, TransferTerms? Te
     public static MoneyOrder Collection(string payer, string amount) =>
         new(payer, amount, new TransferTerms.Collection());
 
-    public TransferOrder Resolve() => ToTransfer(Other, AmountOf(Amount), Terms);
+    public TransferOrder Resolve() => ToTransfer(Other, Money, Terms);
 
     public override Task<Resolution> ResolveAsync(IClientSession session, IdempotencyResolver keys) =>
         Task.FromResult<Resolution>(Resolve());
 
     protected override Rejection? Check() =>
-        (Terms is TransferTerms.Withdrawal ? null : TransferOrder.CheckAccount(Other)) ?? CheckAmount(Amount);
+        (Terms is TransferTerms.Withdrawal ? null : TransferOrder.CheckAccount(Other)) ?? Malformed(_amount.Error);
+
+    private static (Money, string?) Parse(string text) =>
+        FieldText.ParseAmount(text, out Money amount) is { } error ? (default, error) : (amount, null);
 }

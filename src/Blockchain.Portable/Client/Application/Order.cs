@@ -20,7 +20,7 @@ internal abstract record Order
     /// </summary>
     public bool IsCommand { get; init; }
 
-    /// <inheritdoc cref="PaymentOrder.Call"/>
+    /// <summary>The script's command that waits for the result; null if no script does.</summary>
     public ScriptCall? Call { get; init; }
 
     /// <summary>What is wrong with it whatever the ledger says; null if nothing is.</summary>

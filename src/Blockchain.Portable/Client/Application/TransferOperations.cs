@@ -223,9 +223,7 @@ internal sealed class TransferOperations(
         // Terms may need a call to the bank first.
         (OrderCheck check, SubmitResult? submitted) = await session.CheckAndSubmitAsync(
             process => Check(order, process),
-            check => check is { IsNew: true, Transfer.Terms: null }
-                ? PaymentOrder.Of(check.Transfer, call: order.Call)
-                : null);
+            check => check is { IsNew: true, Transfer.Terms: null } ? check.Transfer : null, order.Call);
         if (submitted is not null)
         {
             return (check, ResultOf(check.Transfer, submitted));
@@ -275,7 +273,7 @@ internal sealed class TransferOperations(
     {
         await copy.AwaitFormatAsync(transfer.Terms!.Format);
         _retry = transfer.Terms is TransferTerms.Collection ? new RetryWatch(keys) : null;
-        return ResultOf(transfer, await session.SubmitAsync(PaymentOrder.Of(transfer, _retry?.Of(order), order.Call)));
+        return ResultOf(transfer, await session.SubmitAsync(transfer, _retry?.Of(order), order.Call));
     }
 
     private async Task<TransferResult> AwaitOutcomeAsync(

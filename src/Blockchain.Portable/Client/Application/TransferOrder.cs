@@ -25,7 +25,7 @@ internal sealed record TransferOrder(string To, Money Amount, string Memo, strin
     /// </summary>
     public bool IsCommand { get; init; }
 
-    /// <inheritdoc cref="PaymentOrder.Call"/>
+    /// <inheritdoc cref="Order.Call"/>
     public ScriptCall? Call { get; init; }
 
     public TransferOrder AsCollection() => this with { Terms = new TransferTerms.Collection() };

@@ -111,9 +111,11 @@ internal sealed class AlgorithmView
     private static string? FindObjection(ReadResult read) => read.Command switch
     {
         null => read.Fault!.Message,
-        Command.Transfer { Wait: true, DryRun: false } => "omit --wait. The result appears here when it is known.",
-        Command.Balance or Command.Balances or Command.Transfer or Command.Delay or Command.Cancel or Command.Why
-            or Command.Queue or Command.Clock or Command.Help => null,
+        PlaceOrder { Words: not null, Wait: true, DryRun: false } =>
+            "omit --wait. The result appears here when it is known.",
+        BalanceCommand { Day: null } or PlaceOrder { Words: not null } or DelayCommand or CancelCommand
+            or HelpCommand => null,
+        PlainCommand plain when Offered.Contains(plain.Name) => null,
         _ => $"that is not available on this screen. Its commands are {string.Join(", ", Offered)} and help.",
     };
 
@@ -140,10 +142,10 @@ internal sealed class AlgorithmView
     /// <returns>Null for a transfer that was accepted, of which events tell.</returns>
     private async Task<Reply?> RunAsync(Command command, string key, CancellationToken cancellation) => command switch
     {
-        Command.Transfer { PaymentKey: "", DryRun: false } unkeyed =>
-            (await _runner.SubmitAsync(unkeyed with { PaymentKey = key })).Answered,
-        Command.Transfer transfer => (await _runner.SubmitAsync(transfer)).Answered,
-        Command.Help { Topic: null } => Replies.Text(
+        PlaceOrder { Order.Key: null, DryRun: false } unkeyed =>
+            (await _runner.SubmitAsync(unkeyed with { Order = unkeyed.Order with { Key = key } })).Answered,
+        PlaceOrder transfer => (await _runner.SubmitAsync(transfer)).Answered,
+        HelpCommand { Topic: null } => Replies.Text(
             "help", [.. Offered.Select(name => $"{name}: {CommandTable.Find(name)!.Summary}")]),
         _ => await _runner.RunAsync(command, cancellation),
     };
@@ -156,7 +158,7 @@ internal sealed class AlgorithmView
         }
     }
 
-    private string? FindObjectionInClass(ReadResult read) => (_role, (read.Command as Command.Delay)?.Change) switch
+    private string? FindObjectionInClass(ReadResult read) => (_role, (read.Command as DelayCommand)?.Change) switch
     {
         (Role.Audience, { Longest.Ticks: > 0 }) => "only students on the stage can set delays.",
         (Role.Stage, { } change) when change.Longest > StageDelayLimit =>

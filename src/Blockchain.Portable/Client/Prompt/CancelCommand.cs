@@ -6,8 +6,9 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
 
-/// <summary><c>cancel</c>: its grammar, handler and output.</summary>
-internal static class CancelCommand
+/// <summary><c>cancel</c>.</summary>
+/// <param name="Which">The ID or idempotency key of the transfer; null if only one is pending.</param>
+internal sealed record CancelCommand(string? Which) : Command
 {
     private const int MaxListed = 20;
 
@@ -15,9 +16,12 @@ internal static class CancelCommand
         "cancel", [], "[TXID|KEY]", "cancel a pending transfer", new(["--key"]), Read,
         "This works only until the transfer is sent to the bank. A held transfer can always be cancelled.");
 
-    public static async Task<Reply> RunAsync(Command.Cancel command, Operation op)
+    internal override Requirement Requirement => Requirement.Nothing;
+
+    internal override async Task<Reply> RunAsync(CommandContext context)
     {
-        if (command.Which is { } key && !TransferId.TryParse(key, out _) && await op.Transfers.FindIdAsync(key) is null)
+        Operation op = context.Op;
+        if (Which is { } key && !TransferId.TryParse(key, out _) && await op.Transfers.FindIdAsync(key) is null)
         {
             // It may have settled in a block that this copy lacks.
             await op.Copy.RefreshAsync();
@@ -26,7 +30,7 @@ internal static class CancelCommand
         Wording wording = await op.Session.NamesAsync();
         (Transfer[] own, HeldTransfer[] held) = await op.Queries.UnsettledAsync();
         List<Transfer> pending = [.. own, .. held.Select(each => each.Transfer)];
-        TransferId? id = command.Which is { } which
+        TransferId? id = Which is { } which
             ? await op.Transfers.FindIdAsync(which) ?? (TransferId.TryParse(which, out TransferId txid) ? txid : null)
             : pending.Count == 1 ? pending[0].Id : null;
         if (id is not null)
@@ -38,7 +42,7 @@ internal static class CancelCommand
             return reply with { Lines = [.. reply.Lines, .. result.Warnings] };
         }
 
-        string cause = command.Which is not null ? $"no transfer has the id or key {Rejection.Excerpt(command.Which)}."
+        string cause = Which is not null ? $"no transfer has the id or key {Rejection.Excerpt(Which)}."
             : pending.Count == 0 ? "no transfer is pending."
             : $"{pending.Count} transfers are pending. Name one by its id or key:";
         return Replies.Error(
@@ -55,8 +59,8 @@ internal static class CancelCommand
         return (arguments.Fault, arguments.Values, arguments["--key"]) switch
         {
             ({ } fault, _, _) => fault,
-            (_, [], not "" and var key) => new Command.Cancel(key),
-            (_, [{ Text.Length: > 0 } which], null) => new Command.Cancel(which.Text),
+            (_, [], not "" and var key) => new CancelCommand(key),
+            (_, [{ Text.Length: > 0 } which], null) => new CancelCommand(which.Text),
             _ => new ParseFault($"cancel: name one transfer. Usage: {Spec.Usage}"),
         };
     }

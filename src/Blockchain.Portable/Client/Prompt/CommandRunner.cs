@@ -15,8 +15,6 @@ internal sealed class CommandRunner
 {
     private readonly ClientApplication _app;
     private readonly Action<string>? _notice;
-    private readonly ChainCommands _chain;
-    private readonly StateCommands _state;
     private readonly Action<HashSet<string>>? _listed;
     private readonly Func<int>? _columns;
     private readonly bool _isAtPrompt;
@@ -37,9 +35,7 @@ internal sealed class CommandRunner
         Func<int>? columns = null)
     {
         (_app, _notice, _listed, _columns) = (app, notice, listed, columns);
-        _chain = new ChainCommands(app.Session, app.Queries, columns);
         _isAtPrompt = columns is not null;
-        _state = new StateCommands(app.Session, app.Queries, _isAtPrompt);
     }
 
     /// <summary>Tracks the one command that this runner is for. The caller then reports the outcome of an order that
@@ -111,8 +107,8 @@ internal sealed class CommandRunner
             Reply.Error(ExitCode.Failed, "store", $"the stored chain cannot be read: {error.Message}"),
 
         // The bank's own words name a route of HTTP, where a person at a prompt needs a command.
-        ApiException { Status: 404 } => command is Command.Balance { Account: { } account }
-            ? await NotFoundAsync(account)
+        ApiException { Status: 404 } => command is BalanceCommand { Account: { } account, Day: null }
+            ? await CommandContext.NotFoundAsync(account, _app.Queries)
             : Reply.Error(ExitCode.Failed, "not-found", error.Message),
         ApiException => await UnlessRestoringAsync(ExitCode.Failed, "refused", $"the bank refuses: {error.Message}"),
         _ => null,
@@ -143,19 +139,18 @@ internal sealed class CommandRunner
 
     /// <summary>Hands a transfer to the client, which keeps it whatever happens from then on.</summary>
     /// <returns>The transfer under way, or the reply that refuses it or says that it was made before.</returns>
-    public async Task<(SubmitResult? Accepted, Reply? Answered)> SubmitAsync(Command.Transfer transfer)
+    public async Task<(SubmitResult? Accepted, Reply? Answered)> SubmitAsync(PlaceOrder transfer)
     {
         ((SubmitResult? accepted, Reply? answered), CopyState copy) = await ReportOutcomeAsync(
             transfer, attempt => _app.RunAsync(
                 transfer.Requirement, new Caller(_notice, null, CancellationToken.None) { Attempt = attempt },
-                op => Transfers(op).SubmitAsync(transfer), static rejection => (null, Replies.Of(rejection))));
+                op => new TransferCommand(op, _notice, Call).SubmitAsync(transfer),
+                static rejection => (null, Replies.Of(rejection))));
         return (accepted, Mark(answered, copy));
     }
 
     private Requirement RequirementOf(Command command) =>
-        _isAtPrompt && command is Command.Chain or Command.OneBlock or Command.History or Command.Verify
-            ? Requirement.Inspection
-            : command.Requirement;
+        _isAtPrompt && command is InspectionCommand ? Requirement.Inspection : command.Requirement;
 
     private Reply? Mark(Reply? reply, CopyState copy)
     {
@@ -168,47 +163,13 @@ internal sealed class CommandRunner
         return reply is null ? null : reply with { Json = copy.Mark(reply.Json) };
     }
 
-    private TransferCommand Transfers(Operation op) => new(op, _notice, Call);
+    private CommandContext ContextOf(Operation op, CancellationToken cancellation) =>
+        new(op, _notice, _columns, cancellation) { Listed = _listed, Call = Call };
 
-    private StatementCommand Statements(Operation op) => new(op, _notice, _columns);
-
-    private async Task<Reply> DispatchAsync(
-        Command command, Operation op, CancellationToken cancellationToken) => command switch
-    {
-        { Requirement.Needs: Needs.Chain } when await CheckAccountAsync(command) is { } none => Replies.Of(none),
-        Command.Transfer transfer => await Transfers(op).RunAsync(transfer, cancellationToken),
-        Command.Place place => await Transfers(op).RunAsync(place, place.Order, place.DryRun, cancellationToken),
-        Command.SendHeld send => await Transfers(op).RunAsync(send, cancellationToken),
-        Command.ShowMandate mandate => await MandateCommands.RunAsync(mandate, op),
-        Command.Pay list => await new ListCommand(op, _notice, _listed).PayAsync(list, cancellationToken),
-        Command.Owed owed => await new OwedCommand(op, _notice, _listed).RunAsync(owed),
-        Command.CollectOwed retry => await new OwedCommand(op, _notice, _listed).RunAsync(retry, cancellationToken),
-        Command.Cancel cancel => await CancelCommand.RunAsync(cancel, op),
-        Command.Balance { Account: { } account } => await FindAsync(account, op) is { } id
-            ? await _state.BalanceAsync(id, cancellationToken)
-            : await NotFoundAsync(account),
-        Command.Balance => await _state.BalanceAsync(null, cancellationToken),
-        Command.Balances => await _state.BalancesAsync(cancellationToken),
-        Command.BalanceAt past => await Statements(op).RunAsync(past, cancellationToken),
-        Command.Statement statement => await Statements(op).RunAsync(statement, cancellationToken),
-        Command.Chain chain => await _chain.ChainAsync(chain.Last, chain.Full),
-        Command.OneBlock block => await _chain.BlockAsync(block.Which),
-        Command.History { Account: { } account } history => await FindAsync(account, op) is { } id
-            ? await _chain.HistoryAsync(id, history.Last, history.Zone)
-            : await NotFoundAsync(account),
-        Command.History history => await _chain.HistoryAsync(null, history.Last, history.Zone),
-        Command.Trace trace => TraceCommand.Run(trace, _app.Session),
-        Command.Delay delay => await DelayCommand.RunAsync(delay, _app),
-        Command.Queue => await _state.QueueAsync(),
-        Command.Why => await _state.WhyAsync(),
-        Command.Clock => await _state.ClockAsync(),
-        Command.Peers => await _state.PeersAsync(cancellationToken),
-        Command.Verify => await VerifyAsync(cancellationToken),
-        Command.All => await AllAsync(cancellationToken),
-        Command.Log log => Replies.Log(_app.Session.LogPath, log.Lines),
-        Command.Help help => Replies.Help(help.Topic),
-        _ => new Reply(ExitCode.Done, [], new LinesAnswer(command.GetType().Name.ToLowerInvariant(), [])),
-    };
+    private async Task<Reply> DispatchAsync(Command command, Operation op, CancellationToken cancellation) =>
+        command.Requirement.Needs == Needs.Chain && await CheckAccountAsync(command) is { } none
+            ? Replies.Of(none)
+            : await command.RunAsync(ContextOf(op, cancellation));
 
     /// <summary>A client without an account has no history, and no ledger once it is refused.</summary>
     private async Task<Rejection?> CheckAccountAsync(Command read)
@@ -223,59 +184,11 @@ internal sealed class CommandRunner
             return Rejection.Refused(string.Join(' ', stop.Lines));
         }
 
-        return read is Command.History { Account: null }
+        return read is HistoryCommand { Account: null }
             ? Rejection.NoSuchAccount(string.Empty, hasJoined: false)
             : null;
     }
 
     private async Task<Reply> UnlessRestoringAsync(int exit, string kind, string message) =>
         Reply.Error(exit, kind, await _app.Session.IsBankRestoringAsync() ? $"{BankRefusal.Restoring}." : message);
-
-    private static async Task<int?> FindAsync(AccountWord account, Operation op)
-    {
-        if (await op.Queries.ResolveAsync(account.ToString()) is { } id)
-        {
-            return id;
-        }
-
-        // It may have been opened in a block that this copy lacks.
-        await op.Copy.RefreshAsync();
-        return await op.Queries.ResolveAsync(account.ToString());
-    }
-
-    private async Task<Reply> NotFoundAsync(AccountWord account) =>
-        Replies.Of(Rejection.NoSuchAccount(account.ToString(), (await _app.Queries.StatusAsync()).Id != 0));
-
-    private async Task<Reply> VerifyAsync(CancellationToken cancellationToken)
-    {
-        VerifyResult result = await _app.Session.VerifyAsync(cancellationToken);
-        CopyStatus copy = await CopyStatus.ReadAsync(_app.Session);
-        VerifyAnswer answer = new(
-            "verify", result.Fault is null, result.Count, result.Head.ToString(), result.Total.ToString(),
-            result.Comparison, result.Fault?.Index, result.Fault?.Explanation)
-        {
-            Code = copy.Code,
-            ConfirmedBy = copy.Confirmed?.By,
-            ConfirmedBlock = copy.Confirmed?.Block,
-            ConfirmedAt = copy.Confirmed?.At,
-            DisputedBy = copy.Disputed?.By,
-        };
-        string[] lines = result.Fault is { } fault
-            ? [$"block {fault.Index} is wrong: {fault.Explanation}"]
-            : [$"{result.Count} blocks verified, head {result.Head.Short}, balances sum to {result.Total}; "
-                + OwnAudit.Describe(result.Comparison)];
-        lines = result is { Fault: null, Reconciliation: { } sums } ? [.. lines, sums] : lines;
-        lines = _isAtPrompt && result is { Fault: null, Count: > 0 } ? [.. lines, .. CopyText.Lines(copy)] : lines;
-        return new Reply(result.Fault is null ? ExitCode.Done : ExitCode.Integrity, lines, answer);
-    }
-
-    private async Task<Reply> AllAsync(CancellationToken cancellationToken)
-    {
-        Reply balances = await _state.BalancesAsync(cancellationToken);
-        Reply chain = await _chain.ChainAsync(null);
-        Reply queue = await _state.QueueAsync();
-        return new Reply(
-            ExitCode.Done, [.. balances.Lines, string.Empty, .. chain.Lines, string.Empty, .. queue.Lines],
-            new AllAnswer("all", (BalancesAnswer)balances.Json, (ChainAnswer)chain.Json, (QueueAnswer)queue.Json));
-    }
 }

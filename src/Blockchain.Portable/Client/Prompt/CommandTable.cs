@@ -1,5 +1,6 @@
-using System.Globalization;
 using Blockchain.Client.Application;
+using Blockchain.Host;
+using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
@@ -29,6 +30,12 @@ public sealed record CommandSpec(
     /// <summary>The options of the form that takes a CSV file; null if there is no such form.</summary>
     internal OptionSet? FileOptions { get; init; }
 
+    /// <summary>Declares a command without arguments.</summary>
+    internal static CommandSpec Plain(
+        string name, string[] aliases, string summary, Requirement requirement,
+        Func<CommandContext, Task<Reply>> handler) =>
+        new(name, aliases, "", summary, 0, _ => new PlainCommand(name, requirement, handler));
+
     internal static CommandSpec WithOptions(
         string name, string[] aliases, string arguments, string summary, OptionSet options,
         Func<CommandWords, ReadResult> read, string? details = null) =>
@@ -50,8 +57,7 @@ public readonly record struct ReadResult(Command? Command, ParseFault? Fault)
     internal bool IsStrayText { get; init; }
 
     /// <summary>Whether it is an order or its dry run. A malformed command may have been meant as one.</summary>
-    internal bool MayBeOrder =>
-        Command is null or Command.Transfer or Command.Place or Command.Pay or Command.CollectOwed or Command.SendHeld;
+    internal bool MayBeOrder => Command is null or PlaceOrder or PayList or CollectOwed or SendHeld;
 
     /// <summary>A command.</summary>
     public static implicit operator ReadResult(Command command) => new(command, null);
@@ -60,65 +66,42 @@ public readonly record struct ReadResult(Command? Command, ParseFault? Fault)
     public static implicit operator ReadResult(ParseFault fault) => new(null, fault);
 }
 
-/// <summary>Every command of the client, and the grammar of the simple ones.</summary>
+/// <summary>Every command of the client.</summary>
 public static class CommandTable
 {
-    private const int DefaultLogLines = 20;
-    private const int MaxLogLines = 1_000;
-
     /// <summary>The commands under their headings in help.</summary>
     internal static readonly (string Heading, CommandSpec[] Commands)[] Groups =
     [
         ("Money",
         [
-            new("balance", ["bal", "b"], "[CLIENT|all] [--at DATE]", "show balances", 5,
-                words => StatementCommand.ReadBalance(words, ReadBalance))
-            {
-                Options = StatementCommand.BalanceOptions,
-                Details = "--at shows them as of the end of a day, month or year, in UTC or in --tz ZONE.",
-            },
-            TransferCommand.Spec,
-            ListCommand.Spec,
-            TransferCommand.WithdrawSpec,
-            TransferCommand.RefundSpec,
-            CancelCommand.Spec,
-            new("history", [], "[CLIENT] [last N]", "list an account's transfers", 5,
-                words => StatementCommand.ReadHistory(words, ReadHistory))
-            {
-                Options = StatementCommand.HistoryOptions,
-                Details = "Dates are in UTC, or in --tz ZONE.",
-            },
-            StatementCommand.Spec,
+            BalanceCommand.Spec, TransferCommand.Spec, ListCommand.Spec, TransferCommand.WithdrawSpec,
+            TransferCommand.RefundSpec, CancelCommand.Spec, HistoryCommand.Spec, StatementCommand.Spec,
         ]),
-        ("Chain",
-        [
-            new("print chain", ["print_chain", "print", "p", "chain", "print blockchain"], "[full] [N|last N]",
-                "show the chain, or its last N blocks", 3, ReadChain)
-            {
-                Details = "'full' shows every field of every block. " + HelpText.ResortRecipe,
-            },
-            new("block", [], "INDEX|HASH", "show one block in full", 1, ReadBlock),
-            new("verify", [], "", "check your chain against the bank's", 0, _ => new Command.Verify()),
-        ]),
+        ("Chain", [ChainCommand.Spec, BlockCommand.Spec, VerifyCommand.Spec]),
         ("Mutual exclusion",
         [
             TraceCommand.Spec,
             DelayCommand.Spec,
-            new("queue", ["message", "msg", "m"], "", "show the request queue and replies", 0,
-                _ => new Command.Queue()),
-            new("why", [], "", "explain why your transfer is waiting", 0, _ => new Command.Why()),
+            CommandSpec.Plain(
+                "queue", ["message", "msg", "m"], "show the request queue and replies", Requirement.LockState,
+                static context => context.State.QueueAsync()),
+            CommandSpec.Plain(
+                "why", [], "explain why your transfer is waiting", Requirement.LockState,
+                static context => context.State.WhyAsync()),
         ]),
         ("Mandates", MandateCommands.Specs),
         ("Other",
         [
-            new("clock", [], "", "show the Lamport clock and the view", 0, _ => new Command.Clock()),
-            new("peers", [], "", "list the other members of the view", 0, _ => new Command.Peers()),
-            new("all", ["printall", "print_all", "print all"], "", "show balances, chain and queue", 0,
-                _ => new Command.All()),
-            new("log", [], "[N]", "show the last N lines of the log", 1, ReadLog),
-            new("help", ["?"], "[COMMAND]", "list the commands, or explain one", 2, ReadHelp),
-            new("clear", [], "", "clear the screen", 0, _ => new Command.Clear()),
-            new("exit", ["quit", "q"], "", "stop this client", 0, _ => new Command.Exit()),
+            CommandSpec.Plain(
+                "clock", [], "show the Lamport clock and the view", Requirement.LockState,
+                static context => context.State.ClockAsync()),
+            CommandSpec.Plain(
+                "peers", [], "list the other members of the view", Requirement.LockState,
+                static context => context.State.PeersAsync(context.Cancellation)),
+            CommandSpec.Plain(
+                "all", ["printall", "print_all", "print all"], "show balances, chain and queue", Requirement.Overview,
+                ShowAllAsync),
+            LogCommand.Spec, HelpCommand.Spec, ClearCommand.Spec, ExitCommand.Spec,
         ]),
     ];
 
@@ -148,95 +131,13 @@ public static class CommandTable
         return index;
     }
 
-    private static ReadResult ReadBalance(IReadOnlyList<string> words)
+    private static async Task<Reply> ShowAllAsync(CommandContext context)
     {
-        if (words.Count == 0)
-        {
-            return new Command.Balance(null);
-        }
-
-        if (words[0].Equals("all", StringComparison.OrdinalIgnoreCase))
-        {
-            return new Command.Balances();
-        }
-
-        return TryAccount(words[0], out AccountWord account) ? new Command.Balance(account) : NoAccount(words[0]);
+        Reply balances = await context.State.BalancesAsync(context.Cancellation);
+        Reply chain = await context.Chain.ChainAsync(null);
+        Reply queue = await context.State.QueueAsync();
+        return new Reply(
+            ExitCode.Done, [.. balances.Lines, string.Empty, .. chain.Lines, string.Empty, .. queue.Lines],
+            new AllAnswer("all", (BalancesAnswer)balances.Json, (ChainAnswer)chain.Json, (QueueAnswer)queue.Json));
     }
-
-    private static ReadResult ReadChain(IReadOnlyList<string> words)
-    {
-        bool full = words.Count > 0 && words[0].Equals("full", StringComparison.OrdinalIgnoreCase);
-        words = full ? [.. words.Skip(1)] : words;
-        bool last = words.Count > 0 && IsLast(words[0]);
-        if (words.Count == 0)
-        {
-            return new Command.Chain(null, full);
-        }
-
-        if (words.Count != (last ? 2 : 1) || !TryCount(words[^1], out long count))
-        {
-            return new ParseFault("print chain: N must be at least 1. Usage: print chain [full] [N|last N]");
-        }
-
-        return new Command.Chain(count, full);
-    }
-
-    private static ReadResult ReadBlock(IReadOnlyList<string> words) => words.Count == 1
-        ? new Command.OneBlock(words[0])
-        : new ParseFault("block: an index or the first digits of a hash are needed. Usage: block INDEX|HASH");
-
-    private static ReadResult ReadHistory(IReadOnlyList<string> words)
-    {
-        bool ofOne = words.Count > 0 && !IsLast(words[0]);
-        AccountWord account = 0;
-        if (ofOne && !TryAccount(words[0], out account))
-        {
-            return NoAccount(words[0]);
-        }
-
-        AccountWord? whose = ofOne ? account : null;
-        return (words.Count - (ofOne ? 1 : 0)) switch
-        {
-            0 => new Command.History(whose, null),
-            2 when IsLast(words[^2]) && TryCount(words[^1], out long last) => new Command.History(whose, last),
-            _ => new ParseFault(
-                "history: expected 'last N', where N is at least 1. Usage: history [CLIENT] [last N]"),
-        };
-    }
-
-    private static ReadResult ReadLog(IReadOnlyList<string> words)
-    {
-        if (words.Count == 0)
-        {
-            return new Command.Log(DefaultLogLines);
-        }
-
-        return TryCount(words[0], out long lines) && lines <= MaxLogLines
-            ? new Command.Log((int)lines)
-            : new ParseFault($"log: a number from 1 to {MaxLogLines} is expected. Usage: log [N]");
-    }
-
-    private static ReadResult ReadHelp(IReadOnlyList<string> words)
-    {
-        if (words.Count == 0)
-        {
-            return new Command.Help(null);
-        }
-
-        string topic = string.Join(' ', words);
-        return Find(topic) is { } spec ? new Command.Help(spec) : CommandParser.NoSuchCommand(topic);
-    }
-
-    private static bool IsLast(string word) => word.Equals("last", StringComparison.OrdinalIgnoreCase);
-
-    private static bool TryAccount(string word, out AccountWord account)
-    {
-        account = AccountWord.Of(word);
-        return TransferOrder.CheckAccount(word) is null;
-    }
-
-    private static bool TryCount(string word, out long count) =>
-        long.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out count) && count >= 1;
-
-    private static ParseFault NoAccount(string word) => new(TransferOrder.CheckAccount(word)!.Message);
 }

@@ -17,9 +17,9 @@ internal static class Confirmation
         Command command, Func<Command, string, Task<Reply>> run, ListDialog? dialog, CancellationToken cancellation) =>
         command switch
         {
-            Command.Pay pay => ListCommand.LoadAndRunAsync(pay, list => run(list, list.Answers), dialog, cancellation),
-            Command.CollectOwed retry => OwedCommand.ConfirmAndRunAsync(retry, run, dialog),
-            Command.Transfer or Command.Place when dialog is not null && !command.IsScripted =>
+            PayList pay => ListCommand.LoadAndRunAsync(pay, list => run(list, list.Answers), dialog, cancellation),
+            CollectOwed retry => OwedCommand.ConfirmAndRunAsync(retry, run, dialog),
+            PlaceOrder when dialog is not null && !command.IsScripted =>
                 AskAsync(attendance => run(command with { Attendance = attendance }, ""), dialog, "book it anyway?"),
             _ => run(command, string.Empty),
         };

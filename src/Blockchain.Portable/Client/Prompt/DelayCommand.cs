@@ -4,8 +4,9 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
 
-/// <summary><c>delay</c>: its grammar, handler and output.</summary>
-internal static class DelayCommand
+/// <summary><c>delay</c>.</summary>
+/// <param name="Change">Null only to show the delays.</param>
+internal sealed record DelayCommand(PeerDelays? Change) : Command
 {
     public static readonly CommandSpec Spec =
         new("delay", [], "[CLIENT] [DURATION|off]", "delay messages from one peer, or all", int.MaxValue, Read)
@@ -14,17 +15,19 @@ internal static class DelayCommand
                 + "everything that is held, in order. 'delay' alone shows the settings. " + HelpText.ResortRecipe,
         };
 
-    public static async Task<Reply> RunAsync(Command.Delay command, ClientApplication app)
+    internal override Requirement Requirement => Requirement.LockState;
+
+    internal override async Task<Reply> RunAsync(CommandContext context)
     {
-        DelayLine line = app.Session.Delays ?? throw new NotSupportedException();
-        ClientStatus status = await app.Queries.StatusAsync();
+        DelayLine line = context.Op.Session.Delays ?? throw new NotSupportedException();
+        ClientStatus status = await context.Op.Queries.StatusAsync();
 
         // --delay may have named a client that does not exist, and that entry must be removable.
         IEnumerable<string> listed = line.Delays.Peers.Select(each => each.Peer);
-        IEnumerable<string> named = command.Change?.Peers.Select(each => each.Peer) ?? [];
+        IEnumerable<string> named = Change?.Peers.Select(each => each.Peer) ?? [];
         foreach (string peer in named.Except(listed, StringComparer.OrdinalIgnoreCase))
         {
-            if (await app.Queries.ResolveAsync(peer) is not (> 0 and var id) || id > status.Accounts)
+            if (await context.Op.Queries.ResolveAsync(peer) is not (> 0 and var id) || id > status.Accounts)
             {
                 return Replies.Of(Rejection.NoSuchAccount(peer, status.Id != 0));
             }
@@ -36,7 +39,7 @@ internal static class DelayCommand
             }
         }
 
-        if (command.Change is { } change)
+        if (Change is { } change)
         {
             await line.ChangeAsync(change);
         }
@@ -49,7 +52,7 @@ internal static class DelayCommand
         try
         {
             char separator = words.Count == 2 && !words.Any(word => word.Contains('=')) ? '=' : ' ';
-            return new Command.Delay(words.Count == 0 ? null : PeerDelays.Parse(string.Join(separator, words)));
+            return new DelayCommand(words.Count == 0 ? null : PeerDelays.Parse(string.Join(separator, words)));
         }
         catch (FormatException error)
         {

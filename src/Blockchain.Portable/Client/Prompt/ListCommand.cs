@@ -9,6 +9,42 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
 
+/// <summary>Pay a list.</summary>
+/// <param name="DryRun">Only check it, and show what would be paid.</param>
+internal sealed record PayList(string File, bool DryRun) : Command
+{
+    /// <summary>Have the ledger pay all rows or none.</summary>
+    public bool Atomic { get; init; }
+
+    /// <summary>Accept the list as it is read. Held rows stay held.</summary>
+    public bool Yes { get; init; }
+
+    /// <summary>Treat a key as new although it may be a used one that a spreadsheet has reformatted.</summary>
+    public bool AllowSimilar { get; init; }
+
+    /// <summary>Never ask.</summary>
+    public bool Strict { get; init; }
+
+    /// <summary>Whether it is <c>collect FILE</c>.</summary>
+    public bool IsCollection { get; init; }
+
+    /// <summary>The value of <c>--encoding</c>; null for UTF-8.</summary>
+    public string? Encoding { get; init; }
+
+    /// <summary>The file as UTF-8, once it has been read.</summary>
+    public byte[]? Content { get; set; }
+
+    public ListOptions Options { get; init; } = ListOptions.None;
+
+    /// <summary>The options that the user chose when asked, as text to append to the command.</summary>
+    public string Answers { get; init; } = string.Empty;
+
+    internal override Requirement Requirement => Requirement.List.OrDryRun(DryRun);
+
+    internal override Task<Reply> RunAsync(CommandContext context) =>
+        new ListCommand(context.Op, context.Notice, context.Listed).PayAsync(this, context.Cancellation);
+}
+
 /// <summary><c>pay</c> and <c>collect FILE</c>: grammar and handler. If any row is wrong, nothing is paid.
 /// </summary>
 /// <param name="listed">Told the payment keys before they are paid under; null for nobody.</param>
@@ -39,7 +75,7 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
     /// <param name="run">Runs the command, in this process or in a running client.</param>
     /// <param name="dialog">Null if nobody is there to ask.</param>
     public static async Task<Reply> LoadAndRunAsync(
-        Command.Pay pay, Func<Command.Pay, Task<Reply>> run, ListDialog? dialog, CancellationToken cancellation)
+        PayList pay, Func<PayList, Task<Reply>> run, ListDialog? dialog, CancellationToken cancellation)
     {
         try
         {
@@ -64,7 +100,7 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
     }
 
     /// <summary>Checks every row, and pays those that were not paid before.</summary>
-    public async Task<Reply> PayAsync(Command.Pay pay, CancellationToken cancellation)
+    public async Task<Reply> PayAsync(PayList pay, CancellationToken cancellation)
     {
         TransferList list;
         try
@@ -123,21 +159,21 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
             : reply;
     }
 
-    private static byte[] Load(Command.Pay pay) => ListText.ToUtf8(ListFile.Read(pay.File), pay.Encoding);
+    private static byte[] Load(PayList pay) => ListText.ToUtf8(ListFile.Read(pay.File), pay.Encoding);
 
-    private static QuestionAction ActionOf(Command.Pay pay) =>
+    private static QuestionAction ActionOf(PayList pay) =>
         new QuestionPolicy(pay.Strict, pay.Yes ? Attendance.Confirmed : pay.Attendance).Action;
 
-    private static IEnumerable<string> QuestionsOf(Command.Pay pay, BatchPlan plan) =>
+    private static IEnumerable<string> QuestionsOf(PayList pay, BatchPlan plan) =>
         plan.Questions.Lines.Append(pay.Doubt).OfType<string>();
 
-    private static IEnumerable<string> Warnings(Command.Pay pay, BatchPlan plan) =>
+    private static IEnumerable<string> Warnings(PayList pay, BatchPlan plan) =>
         QuestionsOf(pay, plan).Select(question => $"warning: {question}");
 
     private static IEnumerable<string> NotesOf(TransferList list, BatchPlan plan) =>
         list.Notes.Concat(plan.Notes.Lines);
 
-    private BatchOrder OrderOf(Command.Pay pay, TransferList list) => new(list.Rows)
+    private BatchOrder OrderOf(PayList pay, TransferList list) => new(list.Rows)
     {
         IsAtomic = pay.Atomic,
         IsCollection = pay.IsCollection,
@@ -216,7 +252,7 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
                 $"pay: name one file, in quotes if it has spaces. Usage: {Spec.Usage}, or pay TO AMOUNT [MEMO]");
         }
 
-        return new Command.Pay(file, arguments.Has("--dry-run"))
+        return new PayList(file, arguments.Has("--dry-run"))
         {
             Doubt = arguments.FindDoubt(amountAt: null),
             IsCollection = isCollection,
@@ -229,13 +265,13 @@ internal sealed class ListCommand(Operation op, Action<string>? notice, Action<H
         };
     }
 
-    private static Reply Unusable(Command.Pay pay, InvalidDataException error) =>
+    private static Reply Unusable(PayList pay, InvalidDataException error) =>
         error.InnerException is FileNotFoundException && ClientName.IsValid(pay.File) && !Path.HasExtension(pay.File)
             ? Refuse(
                 $"the amount is missing: {NameOf(pay)} {pay.File} AMOUNT. There is no file named {pay.File} either.")
             : Refuse($"{pay.File} cannot be {(pay.IsCollection ? "collected" : "paid")}: {error.Message}");
 
-    private static string NameOf(Command.Pay pay) => pay.IsCollection ? "collect" : "pay";
+    private static string NameOf(PayList pay) => pay.IsCollection ? "collect" : "pay";
 
     private static string Summary(BatchPlan plan) =>
         $"transfers to pay: {plan.Unpaid.Count()}, total {BatchPlan.Total(plan.Unpaid)}";

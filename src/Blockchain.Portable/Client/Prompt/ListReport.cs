@@ -11,7 +11,7 @@ namespace Blockchain.Client.Prompt;
 /// <summary>The rows of a list and their results, as a table and as JSON.</summary>
 internal static class ListReport
 {
-    public static Reply Render(BatchPlan plan, string[] warnings, Wording wording, Command.Pay pay)
+    public static Reply Render(BatchPlan plan, string[] warnings, Wording wording, PayList pay)
     {
         IReadOnlyList<BatchItem> items = plan.Items;
         PaymentLine[] rows =

@@ -7,6 +7,14 @@ using Blockchain.Payments;
 
 namespace Blockchain.Client.Prompt;
 
+/// <summary>Shows an account's mandate; null for the client's own.</summary>
+internal sealed record ShowMandate(string? Account) : Command
+{
+    internal override Requirement Requirement => Requirement.Read;
+
+    internal override Task<Reply> RunAsync(CommandContext context) => MandateCommands.RunAsync(this, context.Op);
+}
+
 /// <summary>The grammar of the commands for dues and guardians, and the output of <c>mandate</c>.</summary>
 internal static class MandateCommands
 {
@@ -62,10 +70,10 @@ internal static class MandateCommands
         new("mandate", [], "[CLIENT]", "show guardians, allowances and open approvals", 1,
             static words => words is [var name] && TransferOrder.CheckAccount(name) is { } invalid
                 ? new ParseFault(invalid.Message)
-                : new Command.ShowMandate(words is [var account] ? account : null)),
+                : new ShowMandate(words is [var account] ? account : null)),
     ];
 
-    public static async Task<Reply> RunAsync(Command.ShowMandate command, Operation op)
+    public static async Task<Reply> RunAsync(ShowMandate command, Operation op)
     {
         if (await op.Mandates.ReadAsync(command.Account) is not { } mandate)
         {

@@ -18,7 +18,7 @@ internal readonly record struct AnswerOptions(bool IsStrict, bool Yes, bool Allo
 /// <summary>Applies the <see cref="QuestionPolicy"/> to the two questions about a single order: whether it is read as
 /// it was meant, and whether it repeats an earlier one. A person who is asked sees both, since one yes answers both.
 /// </summary>
-internal sealed class OrderQuestions(Operation op, Action<string>? notice, Command command, bool dryRun)
+internal sealed class OrderQuestions(Operation op, Action<string>? notice, PlaceOrder command, bool dryRun)
 {
     /// <summary>Whether resembling an earlier order is no obstacle.</summary>
     public bool AllowsSimilar => OnSimilar == QuestionAction.Proceed;

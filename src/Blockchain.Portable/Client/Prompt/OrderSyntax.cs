@@ -3,6 +3,21 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
 
+/// <summary>Places a single order.</summary>
+internal sealed record PlaceOrder(Order Order, bool DryRun) : Command
+{
+    /// <summary>Whether the prompt waits for the outcome. Scripts always do.</summary>
+    public bool Wait { get; init; } = true;
+
+    /// <summary>Null unless it is a plain transfer.</summary>
+    public WordOrder? Words { get; init; }
+
+    internal override Requirement Requirement => Order.Requirement.OrDryRun(DryRun);
+
+    internal override Task<Reply> RunAsync(CommandContext context) =>
+        new TransferCommand(context.Op, context.Notice, context.Call).RunAsync(this, context.Cancellation);
+}
+
 /// <summary>The grammar that the commands for single orders share.</summary>
 internal static class OrderSyntax
 {
@@ -38,7 +53,7 @@ internal static class OrderSyntax
             order = order with { Memo = memo, Key = given["--key"] };
             return order.Invalid is { } invalid
                 ? new ParseFault(invalid.Message)
-                : new Command.Place(order, given.Has("--dry-run"))
+                : new PlaceOrder(order, given.Has("--dry-run"))
                 {
                     Doubt = given.FindDoubt(memoAt - 1),
                     Given = AnswerOptions.Of(given),

@@ -5,6 +5,24 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
 
+/// <summary>Shows unpaid collections, forgives the one with a key, or dismisses the notices about them.</summary>
+internal sealed record ShowOwed(string? Forgive = null, bool Dismiss = false) : Command
+{
+    internal override Requirement Requirement => Requirement.Read;
+
+    internal override Task<Reply> RunAsync(CommandContext context) =>
+        new OwedCommand(context.Op, context.Notice, context.Listed).RunAsync(this);
+}
+
+/// <summary>Retries the unpaid collection with a key, or with null all of them.</summary>
+internal sealed record CollectOwed(string? Key, bool DryRun, bool Strict = false) : Command
+{
+    internal override Requirement Requirement => Requirement.Retry.OrDryRun(DryRun);
+
+    internal override Task<Reply> RunAsync(CommandContext context) =>
+        new OwedCommand(context.Op, context.Notice, context.Listed).RunAsync(this, context.Cancellation);
+}
+
 /// <summary><c>owed</c> and <c>collect --owed</c>: their grammar and handlers.</summary>
 /// <param name="listed">Told the keys before they are collected; null for nobody.</param>
 internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<HashSet<string>>? listed)
@@ -28,7 +46,7 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
         return (given.Fault, given.Values) switch
         {
             ({ } fault, _) => fault,
-            (_, [] or [_]) => new Command.CollectOwed(
+            (_, [] or [_]) => new CollectOwed(
                 given.Values.ElementAtOrDefault(0).Text, given.Has("--dry-run"), given.Has("--strict")),
             _ => new ParseFault(
                 "collect: name one key, or none for all. Usage: collect --owed [KEY] [--dry-run] [--strict]"),
@@ -39,13 +57,13 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
     /// <param name="run">Runs a command, given the text to append to what was typed.</param>
     /// <param name="dialog">Null if nobody is there to ask.</param>
     public static Task<Reply> ConfirmAndRunAsync(
-        Command.CollectOwed retry, Func<Command.CollectOwed, string, Task<Reply>> run, ListDialog? dialog) =>
+        CollectOwed retry, Func<CollectOwed, string, Task<Reply>> run, ListDialog? dialog) =>
         dialog is null
             ? run(retry, string.Empty)
             : Confirmation.AskAsync(
                 attendance => run(retry with { Attendance = attendance }, string.Empty), dialog, "collect anyway?");
 
-    public async Task<Reply> RunAsync(Command.Owed command)
+    public async Task<Reply> RunAsync(ShowOwed command)
     {
         if (command.Forgive is { } key)
         {
@@ -63,7 +81,7 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
         return await DoneAsync(null);
     }
 
-    public async Task<Reply> RunAsync(Command.CollectOwed command, CancellationToken cancellation)
+    public async Task<Reply> RunAsync(CollectOwed command, CancellationToken cancellation)
     {
         // Naming a row answers the question about it.
         QuestionAction action =
@@ -120,9 +138,9 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
         return (given.Fault, given.Values.ElementAtOrDefault(0).Text?.ToLowerInvariant(), given.Values) switch
         {
             ({ } fault, _, _) => fault,
-            (_, _, []) => new Command.Owed(),
-            (_, "dismiss", [_]) => new Command.Owed(Dismiss: true),
-            (_, "forgive", [_, var key]) => new Command.Owed(key.Text),
+            (_, _, []) => new ShowOwed(),
+            (_, "dismiss", [_]) => new ShowOwed(Dismiss: true),
+            (_, "forgive", [_, var key]) => new ShowOwed(key.Text),
             _ => new ParseFault($"owed: wrong arguments. Usage: {Spec.Usage}"),
         };
     }

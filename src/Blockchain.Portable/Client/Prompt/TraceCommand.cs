@@ -1,10 +1,12 @@
+using Blockchain.Client.Application;
 using Blockchain.Client.Service;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
 
-/// <summary><c>trace</c>: its grammar, handler and output.</summary>
-internal static class TraceCommand
+/// <summary><c>trace</c>.</summary>
+/// <param name="On">Null only to show the setting.</param>
+internal sealed record TraceCommand(bool? On) : Command
 {
     public static readonly CommandSpec Spec =
         new("trace", [], "[on|off]", "show each REQUEST, REPLY and RELEASE", 1, Read)
@@ -14,18 +16,21 @@ internal static class TraceCommand
                 + "chain gets a line with its previous hash and its hash, up to 20 at a time.",
         };
 
-    public static Reply Run(Command.Trace command, IClientSession session)
+    internal override Requirement Requirement => Requirement.Nothing;
+
+    internal override Task<Reply> RunAsync(CommandContext context)
     {
-        ProtocolTrace trace = session.Trace ?? throw new NotSupportedException();
-        trace.IsOn = command.On ?? trace.IsOn;
-        return Replies.Text("trace", trace.IsOn ? "trace is on" : "trace is off; 'trace on' starts it");
+        ProtocolTrace trace = context.Op.Session.Trace ?? throw new NotSupportedException();
+        trace.IsOn = On ?? trace.IsOn;
+        string state = trace.IsOn ? "trace is on" : "trace is off; 'trace on' starts it";
+        return Task.FromResult(Replies.Text("trace", state));
     }
 
     private static ReadResult Read(IReadOnlyList<string> words) => string.Concat(words).ToLowerInvariant() switch
     {
-        "" => new Command.Trace(On: null),
-        "on" => new Command.Trace(true),
-        "off" => new Command.Trace(false),
+        "" => new TraceCommand(On: null),
+        "on" => new TraceCommand(true),
+        "off" => new TraceCommand(false),
         _ => new ParseFault($"trace: expected on or off. Usage: {Spec.Usage}"),
     };
 }

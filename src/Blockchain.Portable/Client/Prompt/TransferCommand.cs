@@ -8,6 +8,15 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
 
+/// <summary>Sends a held transfer, and waits for its outcome.</summary>
+internal sealed record SendHeld(TransferId Id) : Command
+{
+    internal override Requirement Requirement => Requirement.ResolvedOrder;
+
+    internal override Task<Reply> RunAsync(CommandContext context) =>
+        new TransferCommand(context.Op, context.Notice, context.Call).RunAsync(this, context.Cancellation);
+}
+
 /// <summary><c>transfer</c>, <c>withdraw</c> and <c>refund</c>: their grammar, handler and output.</summary>
 internal sealed class TransferCommand(Operation op, Action<string>? notice, ScriptCall? call)
 {
@@ -41,7 +50,7 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, Scri
 
         if (words.Words is [var txid] && TransferId.TryParse(txid, out TransferId held))
         {
-            return new Command.SendHeld(held);
+            return new SendHeld(held);
         }
 
         int? secondAccount = WordOrder.SecondAccount(arguments.Values);
@@ -67,34 +76,25 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, Scri
             return badMemo;
         }
 
-        if (!TransferOrder.TryCreate(to.Text, amount.Text, memo, arguments["--key"], out var order, out var rejection))
-        {
-            return new ParseFault(rejection.Message);
-        }
-
+        MoneyOrder order = new(to.Text, amount.Text) { Memo = memo, Key = arguments["--key"] };
         bool dryRun = arguments.Has("--dry-run");
-        return new Command.Transfer(
-            AccountWord.Of(order.To), order.Amount, order.Memo, dryRun || arguments.Has("--wait"), order.Key)
+        return order.Invalid is { } invalid ? new ParseFault(invalid.Message) : new PlaceOrder(order, dryRun)
         {
-            DryRun = dryRun,
+            Wait = dryRun || arguments.Has("--wait"),
             Doubt = arguments.FindDoubt(isAmountFirst ? null : 1),
             Given = AnswerOptions.Of(arguments),
-            IsAmountFirst = isAmountFirst,
-            SecondAccount = secondAccount,
-            OtherPayee = WordOrder.OtherPayee(arguments.Values),
+            Words = new(isAmountFirst, secondAccount, WordOrder.OtherPayee(arguments.Values)),
         };
     }
 
-    /// <summary>Pays, and waits for the outcome.</summary>
-    public async Task<Reply> RunAsync(Command.Transfer command, CancellationToken cancellation) =>
-        await RefuseIfAmbiguousAsync(command)
-            ?? await RunAsync(command, OrderOf(command), command.DryRun, cancellation);
-
-    public async Task<Reply> RunAsync(Command command, Order order, bool dryRun, CancellationToken cancellation)
+    /// <summary>Places an order, and waits for the outcome.</summary>
+    public async Task<Reply> RunAsync(PlaceOrder command, CancellationToken cancellation)
     {
+        bool dryRun = command.DryRun;
         OrderQuestions questions = new(op, notice, command, dryRun);
-        order = order with { IsStrict = !questions.AllowsSimilar, IsCommand = true, Call = call };
-        if (await questions.CheckReadingAsync(order, cancellation) is { } stopped)
+        Order order = command.Order with { IsStrict = !questions.AllowsSimilar, IsCommand = true, Call = call };
+        if ((await RefuseIfAmbiguousAsync(command) ?? await questions.CheckReadingAsync(order, cancellation))
+            is { } stopped)
         {
             return stopped;
         }
@@ -108,7 +108,7 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, Scri
             ?? (dryRun ? Render(result, wording) : RenderOutcome(result, wait, wording));
     }
 
-    public async Task<Reply> RunAsync(Command.SendHeld command, CancellationToken cancellation)
+    public async Task<Reply> RunAsync(SendHeld command, CancellationToken cancellation)
     {
         Wording wording = await op.Session.NamesAsync();
         BankWait wait = op.Wait(notice);
@@ -116,7 +116,7 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, Scri
     }
 
     /// <summary>Submits a transfer without waiting for its outcome.</summary>
-    public async Task<(SubmitResult? Accepted, Reply? Answered)> SubmitAsync(Command.Transfer command)
+    public async Task<(SubmitResult? Accepted, Reply? Answered)> SubmitAsync(PlaceOrder command)
     {
         if (command.DryRun)
         {
@@ -124,7 +124,7 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, Scri
         }
 
         OrderQuestions questions = new(op, notice, command, dryRun: false);
-        MoneyOrder order = OrderOf(command) with { IsStrict = !questions.AllowsSimilar, IsCommand = true };
+        MoneyOrder order = (MoneyOrder)command.Order with { IsStrict = !questions.AllowsSimilar, IsCommand = true };
         if ((await RefuseIfAmbiguousAsync(command)
             ?? await questions.CheckReadingAsync(order, CancellationToken.None)) is { } refusal)
         {
@@ -178,12 +178,6 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, Scri
         ? reply
         : reply with { Lines = [.. reply.Lines, note], Json = (TransferAnswer)reply.Json with { Note = note } };
 
-    private static MoneyOrder OrderOf(Command.Transfer command) => new($"{command.To}", $"{command.Amount}")
-    {
-        Memo = command.Memo,
-        Key = command.PaymentKey.Length == 0 ? null : command.PaymentKey,
-    };
-
     private static Reply Unsettled(
         Transfer transfer, string status, string? reason, Wording wording, bool dryRun = false, string? command = null)
     {
@@ -197,7 +191,7 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, Scri
                 transfer.PaymentKey.Length == 0 ? null : transfer.PaymentKey, dryRun));
     }
 
-    private async Task<Reply?> RefuseIfAmbiguousAsync(Command.Transfer command) =>
+    private async Task<Reply?> RefuseIfAmbiguousAsync(PlaceOrder command) =>
         await WordOrder.FindAmbiguityAsync(command, op.Queries) is { } ambiguity
             ? Reply.Error(ExitCode.Usage, "command", ambiguity)
             : null;

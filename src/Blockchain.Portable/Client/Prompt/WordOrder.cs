@@ -6,7 +6,10 @@ namespace Blockchain.Client.Prompt;
 
 /// <summary>Tells <c>CLIENT AMOUNT</c> from <c>AMOUNT to CLIENT</c>. Account numbers look like amounts, so some
 /// lines can be read both ways.</summary>
-internal static class WordOrder
+/// <param name="HasAmountFirst">Whether it was written as AMOUNT to CLIENT.</param>
+/// <param name="Second">See <see cref="SecondAccount"/>.</param>
+/// <param name="Other">See <see cref="OtherPayee"/>.</param>
+internal sealed record WordOrder(bool HasAmountFirst = false, int? Second = null, string? Other = null)
 {
     /// <summary>For those who write FROM TO AMOUNT, as course handouts do.</summary>
     public const string Usage = "Usage: transfer TO AMOUNT [MEMO]. The payer is always this client.";
@@ -46,28 +49,29 @@ internal static class WordOrder
                 : null;
 
     /// <summary>The question if three numbers also make sense as FROM TO AMOUNT; otherwise null.</summary>
-    public static async Task<string?> FindPayerFirstAsync(Command command, ClientQueries queries) =>
-        command is Command.Transfer { SecondAccount: { } second } transfer
-            && Math.Max(transfer.To.Number, second) <= (await queries.StatusAsync()).Accounts
-                ? $"this reads as {transfer.Amount} for account {transfer.To}, with the memo '{transfer.Memo}'. {Usage}"
+    public static async Task<string?> FindPayerFirstAsync(PlaceOrder command, ClientQueries queries) =>
+        command is { Words.Second: { } second, Order: MoneyOrder order }
+            && Math.Max(TransferOrder.NumberOf(order.Other) ?? 0, second) <= (await queries.StatusAsync()).Accounts
+                ? $"this reads as {order.Money} for account {order.Other}, with the memo '{order.Memo}'. {Usage}"
                 : null;
 
     /// <summary>Why the ledger's accounts make a transfer ambiguous; null if they do not.</summary>
-    public static async Task<string?> FindAmbiguityAsync(Command.Transfer command, ClientQueries queries) =>
-        command.IsAmountFirst && await queries.ResolveAsync(Preposition) is not null
+    public static async Task<string?> FindAmbiguityAsync(PlaceOrder command, ClientQueries queries) =>
+        command is not { Words: { } words, Order: MoneyOrder order } ? null
+        : words.HasAmountFirst && await queries.ResolveAsync(Preposition) is not null
             ? $"this is ambiguous, because an account is named '{Preposition}'. Put the payee first: "
-                + $"t {command.To} {command.Amount}"
-        : command.OtherPayee is { } other && await FindMeantAsync(other, command, queries) is { } meant
-            ? $"this is ambiguous: it reads as {command.Amount} for account {command.To}, with 'to {other}' in the "
+                + $"t {order.Other} {order.Money}"
+        : words.Other is { } other && await FindMeantAsync(other, order, queries) is { } meant
+            ? $"this is ambiguous: it reads as {order.Money} for account {order.Other}, with 'to {other}' in the "
                 + $"memo. Put the memo in quotes, or write: t {meant} AMOUNT"
         : null;
 
     // Three digits may continue a number, as in "1 200". Then even a mistyped name, or any single word, may be a payee.
-    private static async Task<string?> FindMeantAsync(string word, Command.Transfer command, ClientQueries queries) =>
+    private static async Task<string?> FindMeantAsync(string word, MoneyOrder order, ClientQueries queries) =>
         await queries.ResolveAsync(word) <= (await queries.StatusAsync()).Accounts ? word
-        : command.Amount.Minor is < 100_00 or >= 1000_00 ? null
+        : order.Money.Minor is < 100_00 or >= 1000_00 ? null
         : Suggestion.Nearest(word, (await queries.AccountNamesAsync()).Values)
-            ?? (command.Memo.Count(char.IsWhiteSpace) == 1 ? "CLIENT" : null);
+            ?? (order.Memo.Count(char.IsWhiteSpace) == 1 ? "CLIENT" : null);
 
     private static bool IsTo(CommandWord word) => word.Text.Equals(Preposition, StringComparison.OrdinalIgnoreCase);
 

@@ -120,13 +120,15 @@ internal sealed partial class ClientService
 
     /// <inheritdoc/>
     public Task<SubmitResult> SubmitAsync(int to, Money amount, string memo, string paymentKey = "") =>
-        SubmitAsync(new PaymentOrder(to, amount, memo, paymentKey));
+        SubmitAsync(Draft(to, amount, memo, paymentKey));
 
     /// <inheritdoc/>
-    public Task<SubmitResult> SubmitAsync(PaymentOrder order) => TrySubmitAsync(_ => order)!;
+    public Task<SubmitResult> SubmitAsync(Transfer draft, Recheck? recheck = null, ScriptCall? call = null) =>
+        TrySubmitAsync(_ => draft, recheck, call)!;
 
     /// <inheritdoc/>
-    public Task<SubmitResult?> TrySubmitAsync(Func<ClientProcess, PaymentOrder?> decide)
+    public Task<SubmitResult?> TrySubmitAsync(
+        Func<ClientProcess, Transfer?> decide, Recheck? recheck = null, ScriptCall? call = null)
     {
         long now = time.GetUtcNow().ToUnixTimeMilliseconds();
         TransferId id = TransferIds.Create(now, 1)[0];
@@ -137,10 +139,10 @@ internal sealed partial class ClientService
         {
             try
             {
-                if (decide(process) is { } order)
+                if (decide(process) is { } draft)
                 {
-                    _submitting = (id, order.Call);
-                    return NewSubmit(order, id, now);
+                    _submitting = (id, call);
+                    return NewSubmit(draft, id, now, recheck);
                 }
 
                 decline(null);
@@ -156,12 +158,13 @@ internal sealed partial class ClientService
     }
 
     /// <inheritdoc/>
-    public Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<PaymentOrder> orders) => FollowAllAsync(NewSubmits(orders));
+    public Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<Transfer> drafts, Recheck? recheck = null) =>
+        FollowAllAsync(NewSubmits(drafts, recheck));
 
     /// <inheritdoc/>
-    public Task<ClientEvent[]> SubmitAtomicAsync(IReadOnlyList<PaymentOrder> orders)
+    public Task<ClientEvent[]> SubmitAtomicAsync(IReadOnlyList<Transfer> drafts)
     {
-        ClientInput.Submit[] rows = NewSubmits(orders);
+        ClientInput.Submit[] rows = NewSubmits(drafts);
         return FollowAllAsync(
             [.. rows.Select(row => row with { Terms = new TransferTerms.Atomic(rows[0].Id, rows.Length) })]);
     }
@@ -241,7 +244,7 @@ internal sealed partial class ClientService
     /// <summary>Asks for the same payment several times, all to be carried together. What becomes of each is told as an
     /// event.</summary>
     public async Task SubmitAsync(int to, Money amount, string memo, int count) => await inbox.PostAsync(
-        new ClientInput.SubmitAll(NewSubmits([.. Enumerable.Repeat(new PaymentOrder(to, amount, memo, ""), count)])),
+        new ClientInput.SubmitAll(NewSubmits([.. Enumerable.Repeat(Draft(to, amount, memo, ""), count)])),
         CancellationToken.None).ConfigureAwait(false);
 
     /// <inheritdoc/>
@@ -370,22 +373,20 @@ internal sealed partial class ClientService
         Events, [.. submits.Select(submit => submit.Id)],
         () => inbox.PostAsync(new ClientInput.SubmitAll(submits), CancellationToken.None));
 
-    private ClientInput.Submit[] NewSubmits(IReadOnlyList<PaymentOrder> orders)
+    private Transfer Draft(int to, Money amount, string memo, string key) =>
+        new(default, folder.Identity.Id, to, amount, memo, 0, key);
+
+    private ClientInput.Submit[] NewSubmits(IReadOnlyList<Transfer> drafts, Recheck? recheck = null)
     {
         long now = time.GetUtcNow().ToUnixTimeMilliseconds();
-        TransferId[] ids = TransferIds.Create(now, orders.Count);
-        return [.. ids.Zip(orders, (id, order) => NewSubmit(order, id, now))];
+        return [.. TransferIds.Create(now, drafts.Count).Zip(drafts, (id, each) => NewSubmit(each, id, now, recheck))];
     }
 
-    private ClientInput.Submit NewSubmit(PaymentOrder order, TransferId id, long unixMs)
+    private ClientInput.Submit NewSubmit(Transfer draft, TransferId id, long unixMs, Recheck? recheck)
     {
-        ClientInput.Submit submit = new(id, order.To, order.Amount, order.Memo, unixMs, order.PaymentKey)
-        {
-            Terms = order.Terms,
-            From = order.From,
-        };
-        Rechecks.Add(id, order);
-        history?.Invoked(submit, order.From ?? folder.Identity.Id);
+        ClientInput.Submit submit = ClientInput.Submit.Of(draft, id, unixMs);
+        Rechecks.Add(id, draft.PaymentKey, recheck);
+        history?.Invoked(submit, submit.From ?? folder.Identity.Id);
         return submit;
     }
 }

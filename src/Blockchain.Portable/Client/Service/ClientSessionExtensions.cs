@@ -22,11 +22,11 @@ internal static class ClientSessionExtensions
         /// <summary>Runs a check, and submits the order that follows from it in the same visit to the loop.</summary>
         /// <returns>No submission if <paramref name="decide"/> returns no order.</returns>
         public async Task<(T Check, SubmitResult? Submitted)> CheckAndSubmitAsync<T>(
-            Func<ClientProcess, T> check, Func<T, PaymentOrder?> decide)
+            Func<ClientProcess, T> check, Func<T, Transfer?> decide, ScriptCall? call)
             where T : class
         {
             T? result = null;
-            SubmitResult? sent = await session.TrySubmitAsync(process => decide(result = check(process)));
+            SubmitResult? sent = await session.TrySubmitAsync(process => decide(result = check(process)), null, call);
             return (result ?? throw new InvariantException("an order is checked before it is answered"), sent);
         }
 

@@ -112,13 +112,16 @@ internal interface IClientSession
     /// are on disk before.</summary>
     /// <returns>For each, in order, that it has settled or that it is refused.</returns>
     /// <exception cref="OperationCanceledException">The client has stopped.</exception>
-    Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<PaymentOrder> orders);
+    Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<Transfer> drafts, Recheck? recheck = null);
 
     /// <summary>Submits one transfer, withdrawal or refund. Completes when it is on disk or refused.</summary>
-    Task<SubmitResult> SubmitAsync(PaymentOrder order);
+    /// <param name="draft">The session gives it an ID and a time.</param>
+    /// <param name="recheck">Null if nothing that happens while it is queued can make it wrong.</param>
+    /// <param name="call">The script's command that waits for the result; null if no script does.</param>
+    Task<SubmitResult> SubmitAsync(Transfer draft, Recheck? recheck = null, ScriptCall? call = null);
 
     /// <summary>Like <see cref="SubmitAllAsync"/>, but the ledger pays all of these plain transfers or none.</summary>
-    Task<ClientEvent[]> SubmitAtomicAsync(IReadOnlyList<PaymentOrder> orders);
+    Task<ClientEvent[]> SubmitAtomicAsync(IReadOnlyList<Transfer> drafts);
 
     /// <summary>Whether this is a group's bank, and the client's current key has no known backup.</summary>
     bool LacksBackup { get; }
@@ -184,7 +187,8 @@ internal interface IClientSession
 
     /// <summary>Decides on an order and submits it, in one visit to the event loop where possible.</summary>
     /// <returns>Null if <paramref name="decide"/> returns no order.</returns>
-    Task<SubmitResult?> TrySubmitAsync(Func<ClientProcess, PaymentOrder?> decide);
+    Task<SubmitResult?> TrySubmitAsync(
+        Func<ClientProcess, Transfer?> decide, Recheck? recheck = null, ScriptCall? call = null);
 
     /// <summary>Asks the bank how long its ledger is, with or without a link, and waits for those blocks.</summary>
     /// <returns>False if the chain may be behind: the bank did not answer, or the blocks did not arrive in time.

@@ -26,16 +26,16 @@ internal sealed class Rechecks
     private bool _isDue;
 
     /// <summary>Call it for every order, before that is submitted.</summary>
-    public void Add(TransferId id, PaymentOrder order)
+    public void Add(TransferId id, string key, Recheck? check)
     {
-        if (order.Recheck is { } check)
+        if (check is not null)
         {
             (_checks[id], _isUsed) = (check, true);
         }
 
         if (_isUsed)
         {
-            _withdrawn.TryRemove(order.PaymentKey, out _);
+            _withdrawn.TryRemove(key, out _);
         }
     }
 

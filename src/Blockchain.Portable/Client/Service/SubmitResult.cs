@@ -5,32 +5,6 @@ using Blockchain.Host.Loop;
 
 namespace Blockchain.Client.Service;
 
-/// <summary>A payment that is to be made from the own account.</summary>
-/// <param name="PaymentKey">Under which it is made once at most; empty for none.</param>
-public sealed record PaymentOrder(int To, Money Amount, string Memo, string PaymentKey)
-{
-    /// <summary>Null for a plain transfer.</summary>
-    public TransferTerms? Terms { get; init; }
-
-    /// <inheritdoc cref="ClientInput.Submit.From"/>
-    public int? From { get; init; }
-
-    /// <summary>Null if nothing that happens while it is queued can make it wrong.</summary>
-    internal Recheck? Recheck { get; init; }
-
-    /// <summary>The script's command that waits for the result; null if no script does.</summary>
-    internal ScriptCall? Call { get; init; }
-
-    internal static PaymentOrder Of(Transfer transfer, Recheck? recheck = null, ScriptCall? call = null) =>
-        new(transfer.To, transfer.Amount, transfer.Memo, transfer.PaymentKey)
-        {
-            Terms = transfer.Terms,
-            From = transfer.From == transfer.Signer ? null : transfer.From,
-            Recheck = recheck,
-            Call = call,
-        };
-}
-
 /// <summary>What became of a submitted transfer.</summary>
 /// <param name="Fault">Why it was refused; null when it was accepted and is on disk.</param>
 /// <param name="Settled">Completes when the transfer is settled. Cancelled when it was refused or is held, or when
