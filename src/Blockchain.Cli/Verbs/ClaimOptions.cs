@@ -177,13 +177,12 @@ internal sealed class ClaimOptions
         if (replaces && !request.IsSuccessor)
         {
             output.WriteLine("If this is another group, answer no and choose another folder with --data.");
-            await AskAsync(
-                "Has your treasurer confirmed that this ledger replaces the old one?", claim, output, cancel);
+            await AskAsync("Has your treasurer confirmed that this ledger replaces the old one?", output, cancel);
         }
 
         if (!request.Yes)
         {
-            await AskAsync("Claim this account on these terms?", claim, output, cancel);
+            await AskAsync("Claim this account on these terms?", output, cancel);
         }
 
         if (replaces)
@@ -192,17 +191,16 @@ internal sealed class ClaimOptions
         }
     }
 
-    private static async Task AskAsync(string question, AccountClaim claim, TextWriter output, CancellationToken cancel)
+    private static async Task AskAsync(string question, TextWriter output, CancellationToken cancel)
     {
         if (Console.IsInputRedirected)
         {
-            // The downloaded pages stay for that run.
             throw new CliException(ExitCode.Failed, "nothing was claimed. To accept these terms, add --yes.");
         }
 
         if (!await YesNo.AskAsync(question, output, cancel))
         {
-            throw claim.Decline();
+            throw new CliException(ExitCode.Failed, "nothing was claimed. The invitation stays valid.");
         }
     }
 

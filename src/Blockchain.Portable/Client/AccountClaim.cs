@@ -72,7 +72,6 @@ internal sealed class AccountClaim : IDisposable
         KeyPair? own = stored?.PublicKey == _temporary.PublicKey ? null : stored;
         if (own is not null && hasJoined && await IsUnclaimedAsync(cancel).ConfigureAwait(false) != true)
         {
-            Chain.DeletePages();
             return null;
         }
 
@@ -197,20 +196,11 @@ internal sealed class AccountClaim : IDisposable
         }
     }
 
-    /// <summary>Deletes what was downloaded, and returns what to tell the member.</summary>
-    public CliException Decline() => RefuseForGood("nothing was claimed. The invitation stays valid.");
-
     public void Dispose() => _temporary.Dispose();
 
     private static CliException Refuse(string message) => new(ExitCode.Failed, message);
 
-    private CliException RefuseForGood(string message)
-    {
-        Chain.DeletePages();
-        return Refuse(message);
-    }
-
-    private CliException Claimed() => RefuseForGood(
+    private CliException Claimed() => Refuse(
         $"this invitation is no longer valid: {Name} has already been claimed, or has a newer invitation. If you "
             + "claimed it, use that machine, or restore its backup here. Otherwise, tell the treasurer."
             + (IsFolderTaken
@@ -218,7 +208,7 @@ internal sealed class AccountClaim : IDisposable
                 : ""));
 
     private CliException HasOwnKey() =>
-        RefuseForGood($"{Folder} has its own key for {Name}. Use --name {Name} instead, or another --data.");
+        Refuse($"{Folder} has its own key for {Name}. Use --name {Name} instead, or another --data.");
 
     // An unknown key is not replaced, because it may be waiting for a recovery or belong to another ledger.
     private async Task RequireKnownKeyAsync(KeyPair stored, CancellationToken cancellationToken)
@@ -227,7 +217,7 @@ internal sealed class AccountClaim : IDisposable
         if (!Ledger.State.HasKey(stored.PublicKey))
         {
             RequireUnclaimed();
-            throw RefuseForGood(
+            throw Refuse(
                 $"{Folder} has a key that this ledger has never had. {StorageAdvice.MoveClient(Folder)} Then repeat "
                     + "this command.");
         }
@@ -239,7 +229,7 @@ internal sealed class AccountClaim : IDisposable
         && Ledger.State.HasKey(stored.PublicKey) && Ledger.State.FindOwner(stored.PublicKey) is null;
 
     private CliException OtherLedger() =>
-        RefuseForGood($"{Folder} belongs to an account in another ledger. Choose another folder with --data.");
+        Refuse($"{Folder} belongs to an account in another ledger. Choose another folder with --data.");
 
     private bool HasJoined() => ClientFolder.FindIdentity(Folder) is { Id: > 0, BankKey: not null };
 
@@ -285,7 +275,7 @@ internal sealed class AccountClaim : IDisposable
 
         if (!Ledger.State.HasName(Name) || !Ledger.State.HasKey(_temporary.PublicKey))
         {
-            throw RefuseForGood(
+            throw Refuse(
                 $"the bank has no account {Name} for this invitation. Ask the treasurer for a new one.");
         }
 
@@ -297,13 +287,13 @@ internal sealed class AccountClaim : IDisposable
 
     private async Task<bool> TryReadAsync(KeyPair reader, CancellationToken cancel)
     {
-        bool isContinued = Chain.IsContinued;
+        bool isContinued = Chain.Ledger.State.Count > 0;
         try
         {
             // A restored bank serves its blocks at once, but balances only when they are current.
             using IBankApi api = Rest.Bank(Address, reader);
             await api.GetAccountsAsync(cancel).ConfigureAwait(false);
-            await Chain.UpdateAsync(reader, cancel).ConfigureAwait(false);
+            await Chain.Ledger.UpdateAsync(reader, cancel).ConfigureAwait(false);
             return true;
         }
         catch (ApiException refused) when (refused.Status == 403)
@@ -313,7 +303,6 @@ internal sealed class AccountClaim : IDisposable
         catch (Exception fault) when (isContinued && fault is IntegrityException or ApiException { Status: < 500 })
         {
             // The bank may have been restored since the inspection.
-            Chain.DeletePages();
             Chain = new ClaimChain(_invitation, _dataDirectory, Address);
             return await TryReadAsync(reader, cancel).ConfigureAwait(false);
         }
@@ -328,7 +317,7 @@ internal sealed class AccountClaim : IDisposable
 
         if (Account.IsClosed)
         {
-            throw RefuseForGood($"the account of {Name} is closed.");
+            throw Refuse($"the account of {Name} is closed.");
         }
     }
 

@@ -6,9 +6,7 @@ using Blockchain.Cli.Ledgers;
 using Blockchain.Client;
 using Blockchain.Client.Files;
 using Blockchain.Client.Prompt;
-using Blockchain.Commands.Settings;
 using Blockchain.Core;
-using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Blockchain.Host.Links;
@@ -188,26 +186,6 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_claim_that_is_declined_or_abandoned_leaves_no_pages()
-    {
-        using TemporaryFolder home = new();
-        PersonalInvitation invitation = await ImportAsync();
-        ClaimPages pages = ClaimPages.Of(home.Path, invitation);
-        string unrelated = Directory.CreateDirectory(Path.Combine(home.Path, "downloads", "photos")).FullName;
-        using AccountClaim claim = new(invitation, home.Path, _network.Bank.Address);
-        await claim.InspectAsync(default);
-        ClaimPages.DeleteOthers(home.Path, invitation);
-        IReadOnlyList<Block> first = pages.Read().First();
-
-        claim.Decline();
-        pages.Exist.Should().BeFalse();
-
-        pages.Keep(0, first);
-        ClaimPages.DeleteOthers(home.Path, current: null);
-        (pages.Exist, Directory.Exists(unrelated)).Should().Be((false, true));
-    }
-
-    [Fact]
     public async Task A_download_finishes_although_all_connections_are_cut_long_before_a_page_ends()
     {
         await using CutProxy proxy = new(
@@ -237,47 +215,6 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
 
         (await http.GetByteArrayAsync(page)).Length.Should().BeLessThan(plain.Length * 6 / 10);
     }
-
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_claim_resumes_after_its_last_page_unless_that_is_damaged(bool isDamaged)
-    {
-        using TemporaryFolder home = new();
-        PersonalInvitation invitation = await ImportAsync();
-        await this.Awaiting(_ => InspectAsync(invitation, home.Path)).Should().ThrowAsync<HttpRequestException>();
-        string stored = Directory.GetFiles(home.Path, "*", SearchOption.AllDirectories).Single();
-        if (isDamaged)
-        {
-            byte[] bytes = await File.ReadAllBytesAsync(stored);
-            bytes[bytes.AsSpan().IndexOf("coffee"u8)] ^= 1;
-            await File.WriteAllBytesAsync(stored, bytes);
-        }
-
-        _gate.Open();
-        await InspectAsync(invitation, home.Path, accepts: true);
-
-        _gate.Starts.Min().Should().Be(isDamaged ? 0 : Page);
-        File.Exists(stored).Should().BeFalse();
-        ChainAudit.Run(ClientFolder.PathOf(home.Path, "maria"), long.MaxValue, out _, default).Holds.Should().BeTrue();
-    }
-
-    private async Task<PersonalInvitation> ImportAsync()
-    {
-        string list = Path.Combine(_network.DataDirectory, "members.csv");
-        await File.WriteAllTextAsync(list, "name,balance\nmaria,5\n");
-        (await Cli.CommandLine.RunAsync(["admin", "import", list, "--yes", "--data", _network.DataDirectory]))
-            .Should().Be(0);
-        return Texts.Personal(Path.Combine(_network.DataDirectory, "bank", "invitations", "maria.txt"));
-    }
-
-    private Task<ClaimTerms?> InspectAsync(PersonalInvitation invitation, string data, bool accepts = false) =>
-        ScopedTransport.RunAsync(_gate, async () =>
-        {
-            using AccountClaim claim = new(invitation, data, _network.Bank.Address);
-            ClaimTerms? terms = await claim.InspectAsync(default);
-            return accepts ? await claim.AcceptAsync(default) : terms;
-        });
 
     private Task<ClientHost> StartAsync(bool follows) =>
         ScopedTransport.RunAsync(_gate, () => _network.ClientAsync(_network.Options("ann") with { Follow = follows }));

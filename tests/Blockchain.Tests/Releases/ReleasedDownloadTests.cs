@@ -45,10 +45,11 @@ public sealed class ReleasedDownloadTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_claim_can_read_its_stored_page_and_deletes_it_when_it_succeeds()
+    public async Task An_unfinished_claim_succeeds_and_only_its_stored_pages_are_deleted()
     {
         PersonalInvitation invitation = Texts.Personal(_site.PathOf("bank/invitations/maria.txt"));
-        ClaimPages.Of(_site.Data, invitation).Read().Should().ContainSingle();
+        Directory.GetDirectories(_site.PathOf("downloads")).Should().ContainSingle();
+        string unrelated = Directory.CreateDirectory(_site.PathOf("downloads/photos")).FullName;
 
         using (AccountClaim claim = new(invitation, _site.Data, _site.Invitation))
         {
@@ -57,7 +58,7 @@ public sealed class ReleasedDownloadTests : IAsyncLifetime
         }
 
         await PayBobAsync("maria");
-        Directory.GetFileSystemEntries(_site.PathOf("downloads")).Should().BeEmpty();
+        Directory.GetFileSystemEntries(_site.PathOf("downloads")).Should().Equal(unrelated);
         (await _site.BalancesAsync()).Should().Be("bob 62.00, maria 6.25, alice 35.65, tara 53.35, nia 50.00");
     }
 

@@ -42,8 +42,6 @@ internal sealed class AccountSetup(MemberClient client)
         ClaimTerms? terms = null;
         await client.SwitchAsync(async () =>
         {
-            // A member declines by leaving the page, so the client learns of it only from what comes next.
-            ClaimPages.DeleteOthers(Data, personal);
             using AccountClaim claim = new(personal, Data, client.Options.Bank, _inspected);
             _inspected = null;
             terms = await claim.InspectAsync(client.Stopping);
@@ -68,8 +66,6 @@ internal sealed class AccountSetup(MemberClient client)
             throw new FormatException($"the name {name} is reserved. Choose another.");
         }
 
-        ClaimPages.DeleteOthers(Data, current: null);
-
         // After a join whose answer was lost, only the key shows whose account it is.
         string folder = ClientFolder.PathOf(Data, name);
         return !LocalAccounts.HasAccountAt(folder, bank) && Find(await AccountsAsync(bank), name) is { } taken
@@ -83,7 +79,7 @@ internal sealed class AccountSetup(MemberClient client)
     public Task OpenAsync(string? typed)
     {
         string name = LocalAccounts.Resolve(Data, typed);
-        ClaimPages.DeleteOthers(Data, current: null);
+        ClaimPages.Delete(Data);
         return LocalAccounts.In(Data).Contains(name) || name == client.StoppedName
             ? client.SwitchAsync(name, client.Options.Bank)
             : throw new CliException(ExitCode.Failed, $"this device has no account named {name}.");

@@ -13,7 +13,7 @@ namespace Blockchain.Client.Links;
 /// <param name="bankPin">The pin of the key that the ledger must have.</param>
 internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
 {
-    private readonly Signatures _signatures = new();
+    private readonly VerifiedSignatures _signatures = new();
 
     /// <summary>Told how many blocks have been verified, and how many the bank has, or 0 if that is not known yet.
     /// </summary>
@@ -46,7 +46,7 @@ internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
                 total ??= (await api.GetLedgerAsync(0, 1, cancel).ConfigureAwait(false)).Count;
             }
 
-            await _signatures.Checked.VerifyAheadAsync(PageSignatures.Collect(State, [], page)).ConfigureAwait(false);
+            await _signatures.VerifyAheadAsync(PageSignatures.Collect(State, [], page)).ConfigureAwait(false);
             await AddAsync(page, total, cancel).ConfigureAwait(false);
         }
 
@@ -62,21 +62,6 @@ internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
         if (Checkpoint.Index != State.Count - 1)
         {
             throw new IntegrityException(State.Count - 1, "the bank did not sign the end of its history");
-        }
-    }
-
-    /// <summary>Replays the next page, whose signatures this machine has verified before.</summary>
-    /// <exception cref="IntegrityException">It does not fit.</exception>
-    public async Task ReplayAsync(IReadOnlyList<Block> page, CancellationToken cancel)
-    {
-        _signatures.AreKnown = true;
-        try
-        {
-            await AddAsync(page, total: 0, cancel).ConfigureAwait(false);
-        }
-        finally
-        {
-            _signatures.AreKnown = false;
         }
     }
 
@@ -108,15 +93,5 @@ internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
         {
             throw new IntegrityException(fault.Index, fault.Explanation);
         }
-    }
-
-    private sealed class Signatures : ISignatureScheme
-    {
-        public VerifiedSignatures Checked { get; } = new();
-
-        public bool AreKnown { get; set; }
-
-        public bool Verify(PublicKey key, Hash digest, Signature signature) =>
-            AreKnown || Checked.Verify(key, digest, signature);
     }
 }
