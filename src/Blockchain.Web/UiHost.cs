@@ -123,7 +123,7 @@ public sealed class UiHost : IAsyncDisposable
         try
         {
             Uri address = await WebListening.StartAsync(app, options.Listen.ToString(), cancel);
-            host.Address = new Uri(address, $"/#key={guard.Key}");
+            host.Address = guard.Key.AddTo(address);
         }
         catch (ListenFaultException)
         {

@@ -40,7 +40,7 @@ internal sealed class MemberServer(WebApplication app, Uri address) : IAsyncDisp
         ErrorPages.Use(app, app.Logger, Explain, static _ => null);
         RequestGuard.Use(app);
         WebFiles.Use(app);
-        app.Use((http, next) => GuardAsync(http, next, key));
+        RequestGuard.UseKey(app, key, http => key.Matches(PartyGuard.RightOf(http)), Deny);
         PageApi api = new(client);
         app.Use(async (http, next) =>
         {
@@ -74,16 +74,9 @@ internal sealed class MemberServer(WebApplication app, Uri address) : IAsyncDisp
         await app.DisposeAsync();
     }
 
-    private static Task GuardAsync(HttpContext http, RequestDelegate next, PageKey key)
-    {
-        http.Response.Headers.CacheControl = "no-store";
-        string? given = PartyGuard.RightOf(http);
-        return http.Request.Path == "/" || PartyGuard.IsSame(given, key.Value) ? next(http)
-            : http.Request.Path == "/page/key" && key.Redeem(given) ? TypedResults.Text(key.Value).ExecuteAsync(http)
-            : Problems.Of(
-                StatusCodes.Status401Unauthorized, ProblemTypes.Prefix + "no-token", "The access key is missing",
-                "open the URL that 'blockchain client --web' prints.").ExecuteAsync(http);
-    }
+    private static IResult Deny(HttpContext http) => Problems.Of(
+        StatusCodes.Status401Unauthorized, ProblemTypes.Prefix + "no-token", "The access key is missing",
+        "open the URL that 'blockchain client --web' prints.");
 
     private static IResult? Explain(Exception? fault) =>
         fault is null or BadHttpRequestException ? null : PageApi.Explain(fault).ToResult();

@@ -1,6 +1,5 @@
 using System.Net;
 using Blockchain.Bank.Store;
-using Blockchain.Cli.Member;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Host.Csv;
@@ -58,7 +57,7 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
         // The other pages that share these scripts must not run in the origin that holds the key.
         app.UseWhen(
             static http => Path.GetExtension(http.Request.Path.Value) is ".js" or ".css" or ".svg", WebFiles.Use);
-        app.Use((http, next) => GuardAsync(http, next, runKey, access, log));
+        RequestGuard.UseKey(app, runKey, http => IsAdmitted(http, runKey, access), http => Deny(http, log));
         app.MapGet("/", () => WebFiles.Document("treasurer/index.html"));
         app.MapPost(SignInRoute, (SignInRequest body, HttpContext http) => SignIn(body, http, access, log));
         IHttpContextAccessor current = app.Services.GetRequiredService<IHttpContextAccessor>();
@@ -110,22 +109,7 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
         (string? given, bool isSignIn) = (PartyGuard.RightOf(http), http.Request.Path.Value == SignInRoute);
         return runKey is null
             ? isSignIn ? access.IsInvited(given) : access.Admits(given)
-            : !isSignIn && PartyGuard.IsSame(given, runKey.Value);
-    }
-
-    private static Task GuardAsync(
-        HttpContext http, RequestDelegate next, PageKey? runKey, TreasurerAccess access, TreasurerLog log)
-    {
-        http.Response.Headers.CacheControl = "no-store";
-        (string? given, string? path) = (PartyGuard.RightOf(http), http.Request.Path.Value);
-        if (path == "/" || IsAdmitted(http, runKey, access))
-        {
-            return next(http);
-        }
-
-        IResult answer =
-            path == "/page/key" && runKey?.Redeem(given) == true ? TypedResults.Text(runKey.Value) : Deny(http, log);
-        return answer.ExecuteAsync(http);
+            : !isSignIn && runKey.Matches(given);
     }
 
     private static IResult SignIn(SignInRequest body, HttpContext http, TreasurerAccess access, TreasurerLog log)

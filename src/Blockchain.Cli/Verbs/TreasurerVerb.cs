@@ -1,12 +1,12 @@
 using System.CommandLine;
 using System.Net;
 using Blockchain.Bank.Store;
-using Blockchain.Cli.Member;
 using Blockchain.Cli.Treasurer;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
 using Blockchain.Host.Files;
+using Blockchain.Web.Access;
 
 namespace Blockchain.Cli.Verbs;
 

@@ -10,6 +10,7 @@ using Blockchain.Commands.Settings;
 using Blockchain.Host;
 using Blockchain.Host.Files;
 using Blockchain.Host.Http;
+using Blockchain.Web.Access;
 
 namespace Blockchain.Cli.Verbs;
 

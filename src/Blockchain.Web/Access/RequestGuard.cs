@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Blockchain.Host.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -12,15 +11,13 @@ namespace Blockchain.Web.Access;
 internal sealed class RequestGuard
 {
     private const string Header = "X-Blockchain-Key";
-    private const int KeyBytes = 16;
 
     /// <summary>Nothing from elsewhere, and no script or style within a page.</summary>
     private const string Policy =
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; connect-src 'self'; "
         + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    /// <summary>The key: a random text.</summary>
-    public string Key { get; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(KeyBytes));
+    public PageKey Key { get; } = new(TimeProvider.System);
 
     /// <summary>Checks every request before anything else sees it.</summary>
     /// <param name="proxied">The address at which a proxy offers the server; null for none.</param>
@@ -36,6 +33,20 @@ internal sealed class RequestGuard
         app.UseOriginGuardWithoutAliases(proxied is null ? [] : [$"{proxied.Scheme}://{proxied.Authority}"]);
     }
 
+    /// <summary>For a server that shows nothing but its empty page without a key. It also exchanges tickets.</summary>
+    /// <param name="key">Null if the server takes no tickets.</param>
+    public static void UseKey(
+        WebApplication app, PageKey? key, Func<HttpContext, bool> isAdmitted, Func<HttpContext, IResult> deny) =>
+        app.Use((http, next) =>
+        {
+            http.Response.Headers.CacheControl = "no-store";
+            string? path = http.Request.Path.Value;
+            return path == "/" || isAdmitted(http) ? next(http)
+                : path == "/page/key" && key?.Redeem(PartyGuard.RightOf(http)) == true
+                    ? TypedResults.Text(key.Value).ExecuteAsync(http)
+                : deny(http).ExecuteAsync(http);
+        });
+
     /// <summary>For endpoints that act: refuses whoever does not have the key. How long the answer takes tells nothing
     /// about it.</summary>
     public async ValueTask<object?> DemandKeyAsync(
@@ -47,6 +58,6 @@ internal sealed class RequestGuard
                 "open the URL that 'blockchain ui' prints, which includes the access key.");
 
     // An EventSource cannot send a header.
-    public bool HasKey(HttpContext context) => PartyGuard.IsSame(context.Request.Headers[Header].ToString(), Key)
-        || PartyGuard.IsSame(context.Request.Query["key"].ToString(), Key);
+    public bool HasKey(HttpContext context) =>
+        Key.Matches(context.Request.Headers[Header].ToString()) || Key.Matches(context.Request.Query["key"].ToString());
 }

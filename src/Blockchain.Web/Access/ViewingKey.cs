@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
 using Blockchain.Host.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -20,7 +19,7 @@ internal sealed class ViewingKey
         {
             string path = context.Request.Path.Value ?? string.Empty;
             string given = string.Join('/', path.Split('/').Take(2));
-            if (!CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(given), Encoding.UTF8.GetBytes(Prefix)))
+            if (!PartyGuard.IsSame(given, Prefix))
             {
                 return Problems.Of(
                     StatusCodes.Status403Forbidden, ProblemTypes.Prefix + "forbidden", "Forbidden",

@@ -1,4 +1,4 @@
-using Blockchain.Cli.Member;
+using Blockchain.Web.Access;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Blockchain.Tests.AccountPage;

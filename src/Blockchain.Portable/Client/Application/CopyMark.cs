@@ -11,18 +11,12 @@ internal static class CopyMark
 
     private static object Marked(object answer, bool isPartial) => answer switch
     {
+        CopyAnswer own => own with { LocalCopy = true, Incomplete = isPartial },
+
+        // The package's types have no common base.
         Payment payment => payment with { LocalCopy = true, Incomplete = isPartial },
         PaymentPage page => page with { LocalCopy = true, Incomplete = isPartial },
         AccountMandate mandate => mandate with { LocalCopy = true, Incomplete = isPartial },
-        OwedAnswer owed => owed with { LocalCopy = true, Incomplete = isPartial },
-        Statement statement => statement with { LocalCopy = true, Incomplete = isPartial },
-        TransferAnswer transfer => transfer with { LocalCopy = true, Incomplete = isPartial },
-        UnsettledAnswer transfer => transfer with { LocalCopy = true, Incomplete = isPartial },
-        PaymentsAnswer list => list with { LocalCopy = true, Incomplete = isPartial },
-        BalanceAnswer balance => balance with { LocalCopy = true, Incomplete = isPartial },
-        BalancesAnswer balances => balances with { LocalCopy = true, Incomplete = isPartial },
-        ChainAnswer chain => chain with { LocalCopy = true, Incomplete = isPartial },
-        ProblemDto problem => problem with { LocalCopy = true, Incomplete = isPartial },
         PaymentBatch batch => batch with
         {
             LocalCopy = true,

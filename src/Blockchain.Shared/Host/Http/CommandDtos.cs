@@ -23,7 +23,7 @@ namespace Blockchain.Host.Http;
 public sealed record TransferAnswer(
     string Command, string Txid, int From, int To, string Amount, long Clock, int Client, int Seq, string Status,
     string? Reason, long Index, string Hash, string? BalanceBefore, string? BalanceAfter,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? Earlier = null)
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? Earlier = null) : CopyAnswer
 {
     /// <summary>What else a setting has changed, or still needs; omitted for nothing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -38,14 +38,6 @@ public sealed record TransferAnswer(
     /// <summary>True if an earlier command with the same key made the transfer; otherwise left out.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Replayed { get; init; }
-
-    /// <summary>True if this comes from the client's own chain, which may be behind the bank's.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool LocalCopy { get; init; }
-
-    /// <summary>True if that chain is only partly downloaded.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool Incomplete { get; init; }
 }
 
 /// <summary>A transfer that has no block.</summary>
@@ -54,34 +46,17 @@ public sealed record TransferAnswer(
 /// <param name="Status">READY or ABORT in a dry run; otherwise PENDING, CANCELLED or ABORT.</param>
 public sealed record UnsettledAnswer(
     string Command, string? Txid, int From, int To, string Amount, string Status, string? Reason, string Memo,
-    string? Key, bool DryRun)
-{
-    /// <inheritdoc cref="TransferAnswer.LocalCopy"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool LocalCopy { get; init; }
-
-    /// <inheritdoc cref="TransferAnswer.Incomplete"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool Incomplete { get; init; }
-}
+    string? Key, bool DryRun) : CopyAnswer;
 
 /// <summary>A list of payments.</summary>
 /// <param name="Command">"pay".</param>
 /// <param name="DryRun">Whether nothing was paid, and only looked what would be.</param>
 /// <param name="Payments">One for each line.</param>
 /// <param name="Total">Their sum.</param>
-public sealed record PaymentsAnswer(string Command, bool DryRun, PaymentLine[] Payments, string Total)
+public sealed record PaymentsAnswer(string Command, bool DryRun, PaymentLine[] Payments, string Total) : CopyAnswer
 {
     /// <summary>Ignored parts of the file, and rows that might not mean what they say.</summary>
     public string[] Warnings { get; init; } = [];
-
-    /// <inheritdoc cref="TransferAnswer.LocalCopy"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool LocalCopy { get; init; }
-
-    /// <inheritdoc cref="TransferAnswer.Incomplete"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool Incomplete { get; init; }
 }
 
 /// <summary>One line of <see cref="PaymentsAnswer"/>.</summary>
@@ -111,31 +86,13 @@ public sealed record PaymentLine(
 /// <summary>One balance.</summary>
 /// <param name="Command">"balance".</param>
 /// <param name="Balance">Two decimals.</param>
-public sealed record BalanceAnswer(string Command, int Account, string Balance)
-{
-    /// <inheritdoc cref="TransferAnswer.LocalCopy"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool LocalCopy { get; init; }
-
-    /// <inheritdoc cref="TransferAnswer.Incomplete"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool Incomplete { get; init; }
-}
+public sealed record BalanceAnswer(string Command, int Account, string Balance) : CopyAnswer;
 
 /// <summary>All balances.</summary>
 /// <param name="Command">"balances".</param>
 /// <param name="Accounts">The accounts, by number.</param>
 /// <param name="Total">Their sum.</param>
-public sealed record BalancesAnswer(string Command, BalanceLine[] Accounts, string Total)
-{
-    /// <inheritdoc cref="TransferAnswer.LocalCopy"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool LocalCopy { get; init; }
-
-    /// <inheritdoc cref="TransferAnswer.Incomplete"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool Incomplete { get; init; }
-}
+public sealed record BalancesAnswer(string Command, BalanceLine[] Accounts, string Total) : CopyAnswer;
 
 /// <summary>One account of <see cref="BalancesAnswer"/>.</summary>
 /// <param name="Balance">Two decimals.</param>
@@ -157,19 +114,11 @@ public sealed record MandateAnswer(string Command, System.Text.Json.JsonElement 
 /// <param name="Earlier">How many more there are before them; null for "block".</param>
 public sealed record ChainAnswer(
     string Command, BlockDto[] Blocks,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] long? Earlier = null)
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] long? Earlier = null) : CopyAnswer
 {
     /// <summary>For "history": the booking time of each block, in UTC.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTime[]? Dates { get; init; }
-
-    /// <inheritdoc cref="TransferAnswer.LocalCopy"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool LocalCopy { get; init; }
-
-    /// <inheritdoc cref="TransferAnswer.Incomplete"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool Incomplete { get; init; }
 }
 
 /// <summary>The request queue.</summary>

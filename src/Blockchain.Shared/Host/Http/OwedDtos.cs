@@ -9,15 +9,7 @@ namespace Blockchain.Host.Http;
 /// <param name="Claims">Those that others have failed to collect from it. Any account can make such a claim.</param>
 /// <param name="LowAllowances">Its allowances that would not cover their last collection again.</param>
 public sealed record OwedAnswer(string Command, OwedRow[] Owed, OwedRow[] Claims, LowAllowance[] LowAllowances)
-{
-    /// <inheritdoc cref="TransferAnswer.LocalCopy"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool LocalCopy { get; init; }
-
-    /// <inheritdoc cref="TransferAnswer.Incomplete"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool Incomplete { get; init; }
-}
+    : CopyAnswer;
 
 /// <summary>An aborted collection whose idempotency key has not succeeded since.</summary>
 /// <param name="Reason">Why it was aborted.</param>

@@ -10,7 +10,7 @@ public sealed record ProblemDto(
     string? Type = null,
     string? Title = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Status = null,
-    string? Detail = null)
+    string? Detail = null) : CopyAnswer
 {
     /// <summary>The detail without its advice for the command line; null if the two are not separated.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -27,14 +27,6 @@ public sealed record ProblemDto(
     /// <summary>The ID of the write's transaction on the open network; null if there is none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Txid { get; init; }
-
-    /// <summary>True if this comes from the client's own chain, which may be behind the bank's.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool LocalCopy { get; init; }
-
-    /// <inheritdoc cref="TransferAnswer.Incomplete"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool Incomplete { get; init; }
 }
 
 /// <summary>The other side answered, and the answer is no or is not understood.</summary>

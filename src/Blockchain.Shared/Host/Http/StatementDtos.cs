@@ -8,7 +8,7 @@ namespace Blockchain.Host.Http;
 /// <param name="To">The last day; null for the end of the ledger.</param>
 public sealed record Statement(
     string Ledger, int Account, string Name, DateOnly? From, DateOnly? To, string OpeningBalance,
-    IReadOnlyList<StatementEntry> Entries, string ClosingBalance)
+    IReadOnlyList<StatementEntry> Entries, string ClosingBalance) : CopyAnswer
 {
     /// <summary>"statement".</summary>
     public string Command => "statement";
@@ -26,14 +26,6 @@ public sealed record Statement(
     /// <summary>The display name at the end of the period; absent for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DisplayName { get; init; }
-
-    /// <inheritdoc cref="TransferAnswer.LocalCopy"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool LocalCopy { get; init; }
-
-    /// <inheritdoc cref="TransferAnswer.Incomplete"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool Incomplete { get; init; }
 }
 
 /// <summary>One posting of a <see cref="Statement"/>.</summary>

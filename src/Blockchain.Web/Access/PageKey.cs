@@ -4,10 +4,10 @@ using System.Security.Cryptography;
 using System.Text;
 using Blockchain.Host.Http;
 
-namespace Blockchain.Cli.Member;
+namespace Blockchain.Web.Access;
 
-/// <summary>The access key of one run of the account page. A new run has a new key, so whatever takes over the port in
-/// between learns nothing from a tab that was left open.</summary>
+/// <summary>The access key of one run of a page's server. A new run has a new key, so whatever takes over the port
+/// in between learns nothing from a tab that was left open.</summary>
 internal sealed class PageKey(TimeProvider time)
 {
     private const string KeyFragment = "#key=";
@@ -22,6 +22,9 @@ internal sealed class PageKey(TimeProvider time)
         page, $"/#ticket={TicketOf(page.Fragment[KeyFragment.Length..], time.GetUtcNow().ToUnixTimeMilliseconds())}");
 
     public Uri AddTo(Uri server) => new(server, $"/{KeyFragment}{Value}");
+
+    /// <summary>How long this takes tells nothing about the key.</summary>
+    public bool Matches(string? given) => PartyGuard.IsSame(given, Value);
 
     /// <summary>Whether a ticket is genuine, recent and presented for the first time.</summary>
     public bool Redeem(string? ticket) =>
