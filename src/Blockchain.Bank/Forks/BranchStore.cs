@@ -33,7 +33,7 @@ internal sealed class BranchStore(LedgerFolder folder, ILedgerStore store)
         }
     }
 
-    /// <summary>Adds the files that PostgreSQL lacks: those written by 0.6.0, or before a move from SQLite.</summary>
+    /// <summary>Adds the files that PostgreSQL lacks: those that were only ever stored in the folder.</summary>
     /// <exception cref="StoreFaultException">One cannot be written.</exception>
     public void ShareFiles()
     {

@@ -13,7 +13,7 @@ public sealed class PostgresLedger : ILedgerReader, ISharedLedger
     /// <summary>The longest that a server is waited for, in seconds.</summary>
     internal const int Patience = 15;
 
-    /// <summary>The store format of a ledger that 0.3.1 cannot read: not all its blocks have format 2.</summary>
+    /// <summary>The store format of a ledger whose blocks do not all have format 2.</summary>
     internal const int MixedFormat = 2;
 
     /// <summary>The store format of a ledger with blocks of format 4.</summary>

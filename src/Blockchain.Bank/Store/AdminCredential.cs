@@ -52,7 +52,7 @@ internal sealed class AdminCredential(LedgerFolder folder)
     /// <summary>Whether a bearer token is the operator's.</summary>
     public bool Admits(string? token) => PartyGuard.IsSame(token, _token);
 
-    /// <summary>The file, which every bank since 0.4.0 leaves in the folder that it has run in.</summary>
+    /// <summary>The file, which a bank leaves in the folder that it has run in.</summary>
     public static string PathIn(LedgerFolder folder) => Path.Combine(folder.Path, "admin.json");
 
     /// <summary>The contents of the file.</summary>

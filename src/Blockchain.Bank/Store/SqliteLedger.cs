@@ -11,7 +11,7 @@ namespace Blockchain.Bank.Store;
 /// ledger of a stopped bank with it, and <see cref="SqliteLedgerStore"/> that of a running one.</summary>
 public sealed class SqliteLedger : ILedgerReader
 {
-    /// <summary>The store format of a ledger that 0.3.1 cannot read: not all its blocks have format 2.</summary>
+    /// <summary>The store format of a ledger whose blocks do not all have format 2.</summary>
     internal const long MixedFormat = 3;
 
     /// <summary>The store format of a ledger with blocks of format 4.</summary>

@@ -97,8 +97,8 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
         Confirm(unixMs);
     }
 
-    /// <summary>Takes a transfer's time, which is all that a client before 0.5.0 reports. The transfer may be old, so
-    /// it can advance the time but not dispute it.</summary>
+    /// <summary>Takes a transfer's time. The transfer may be old, so it can advance the time but not dispute it.
+    /// </summary>
     public void Paid(long unixMs)
     {
         Vouch(unixMs);

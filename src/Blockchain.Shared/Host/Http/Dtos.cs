@@ -143,7 +143,7 @@ public sealed record BlockDto
     /// <summary>Place in the ledger, from 0.</summary>
     public required long Index { get; init; }
 
-    /// <summary>The block format. Omitted for format 2, whose exports must stay readable by 0.3.1.</summary>
+    /// <summary>The block format. Omitted for format 2, as in stored exports.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Format { get; init; }
 
