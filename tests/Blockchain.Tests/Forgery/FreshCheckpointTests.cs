@@ -41,7 +41,10 @@ public sealed class FreshCheckpointTests
         Block[] blocks =
             await Source(folder).ReadAsync(RawBlocks.Refuse, default).Select(RawBlocks.Decode).ToArrayAsync();
         Block.View last = (Block.View)blocks[^1];
-        Block other = new Block.View(last.Epoch, last.Key, last.UnixMs + 1, last.Members, last.BankKey);
+        Block.View other = new(last.Epoch, last.Key, last.UnixMs + 1, last.Members, last.BankKey)
+        {
+            Format = last.Format,
+        };
 
         (await ExportAsync(blocks))!.Index.Should().Be(blocks.Length - 1);
         (await ExportAsync([.. blocks[..^1], other])).Should().BeNull("this copy has diverged");

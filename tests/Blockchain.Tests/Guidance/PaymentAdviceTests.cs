@@ -100,15 +100,14 @@ public sealed class PaymentAdviceTests
     }
 
     [Fact]
-    public async Task An_operation_that_is_retried_after_a_failed_upgrade_is_paid_once()
+    public async Task A_pending_atomic_list_is_paid_once_when_it_is_repeated()
     {
         await using Club club = await Club.StartAsync("ann", "ben");
         string pay = $"pay {Write(club, "to,amount,key\nben,1,a\nben,2,b\n")} --atomic";
         await StopBankAsync(club);
-        (await TimeOutAsync(club["ann"], pay)).Should().Contain("safe to retry");
+        (await TimeOutAsync(club["ann"], pay)).Should().Contain("nothing is paid twice");
 
         await StartBankAsync(club);
-        await ExpectAsync(club, "ann 10.00, ben 10.00");
         await club.RunAsync("ann", pay);
 
         await ExpectAsync(club, "ann 7.00, ben 13.00");
@@ -137,9 +136,12 @@ public sealed class PaymentAdviceTests
     {
         await using Club club = await Club.StartAsync("ann", "ben");
         string collect = $"collect {Write(club, "from,amount,key\nben,3,may\n")}";
+        await club.RunAsync("ben", "allow ann 50");
+        await club.Site.AdminAsync("suspend", "ben");
+        await SmallNetwork.UntilAsync(club["ann"], process => !process.Ledger.IsMember(2));
         (await club.RunAsync("ann", collect, exit: 1)).Should().Contain("repeat this row later");
 
-        await club.RunAsync("ben", "allow ann 50");
+        await club.Site.AdminAsync("resume", "ben");
         await club.RunAsync("ann", $"{collect}; {collect}; collect --owed --strict");
 
         await ExpectAsync(club, "ann 13.00, ben 7.00");

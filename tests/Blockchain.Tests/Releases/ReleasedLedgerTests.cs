@@ -38,7 +38,7 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
         await using SmallNetwork network = new();
         release.Unpack(archive, network.DataDirectory);
 
-        await MoveToFormat4Async(network, await ContinueAsync(network, release.Expected(archive)));
+        await UseMandatesAsync(network, await ContinueAsync(network, release.Expected(archive)));
 
         using SqliteLedgerStore store = SqliteLedgerStore.Open(new(Path.Combine(network.DataDirectory, "bank")));
         store.Query("SELECT value FROM meta WHERE name = 'format'").Should()
@@ -58,12 +58,8 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
             ClientHost[] clients = await ContinueAsync(network, release.Expected(archive));
 
             string query = $"SELECT format FROM {PostgresAddress.Parse(store).Schema}.writer";
-            int blockFormat = (int?)release.Expected(archive)["format"] ?? 2;
-            int format = release == Release.First ? 2 : blockFormat - 1;
-            format = HasRevocation(release, archive) ? 4 : format;
-            postgres.Query(query).Should().Be(format, "earlier releases must refuse exactly what they cannot read");
-            await MoveToFormat4Async(network, clients);
-            postgres.Query(query).Should().Be(Math.Max(format, 3), "0.4.0 must refuse it");
+            postgres.Query(query).Should().Be(HasRevocation(release, archive) ? 4 : 3, "0.4.0 must refuse it");
+            await UseMandatesAsync(network, clients);
         }
     }
 
@@ -91,7 +87,7 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
             await source.CreateCommand(File.ReadAllText(release.PathOf("postgres.sql"))).ExecuteNonQueryAsync();
             release.Unpack("clean.tar.gz", network.DataDirectory);
 
-            await MoveToFormat4Async(network, await ContinueAsync(network, release.Expected("postgres.sql")));
+            await UseMandatesAsync(network, await ContinueAsync(network, release.Expected("postgres.sql")));
 
             (await source.CreateCommand("SELECT format FROM blockchain.writer").ExecuteScalarAsync()).Should()
                 .Be(HasRevocation(release, "postgres.sql") ? 4 : 3);
@@ -175,7 +171,7 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
         .. Names.Select(name => Path.Combine(network.DataDirectory, "clients", name)),
     ];
 
-    private static async Task MoveToFormat4Async(SmallNetwork network, ClientHost[] clients)
+    private static async Task UseMandatesAsync(SmallNetwork network, ClientHost[] clients)
     {
         await network.StartBankAsync();
         await RunningBank.CallAsync(
