@@ -25,7 +25,7 @@ internal interface ITreasurerApi : IDisposable
     [Post(Members)]
     Task<MemberReview> ReviewMembersAsync([Body] SheetBody body, CancellationToken cancellationToken);
 
-    /// <summary>Imports despite the list's warnings, but never locks out older clients.</summary>
+    /// <summary>Imports despite the list's warnings.</summary>
     [Post(Import)]
     Task<ImportDto> ImportAsync([Body] SheetBody body, CancellationToken cancellationToken);
 

@@ -437,7 +437,10 @@ internal sealed class WorldChecks(World world)
         JoinRefusal.InvalidKey when LiarId is { } liar && _ledger!.FindOwnerEver(host.Key) is { } account
             && account.PublicKey != host.Key && account.Mandate.Guardians.Members.Contains(liar) => true,
         JoinRefusal.InvalidKey or JoinRefusal.NameTaken => world.Succession.IsContested(host) || host.IsSuperseded
-            || _unidentified.Contains(host),
+            || _unidentified.Contains(host)
+
+            // The bank may have recovered its account only while the join waited.
+            || (_ledger!.FindNamed(host.Name) is { } named && !host.Controls(named.Id, named.PublicKey)),
         JoinRefusal.Suspended or JoinRefusal.AdmissionClosed => world.Operator.HasRestricted,
         _ => reason == JoinRefusal.Forked && Recovery.HasForked,
     };

@@ -73,6 +73,16 @@ public sealed class SoakTests
     public static TheoryData<string> EachFault() => new(Faults.Each.Select(fault => fault.Word()));
 
     [Fact]
+    public void A_join_with_too_long_a_key_history_may_be_refused_once_its_account_is_recovered()
+    {
+        World world = new(2_564, new WorldOptions(3, Fault.All, ProtocolRules.All), null);
+
+        world.Invoking(each => each.Run()).Should().NotThrow();
+
+        world.Coverage[Happening.LongKeyHistory].Should().BePositive();
+    }
+
+    [Fact]
     public void A_replaced_bank_does_not_stop_a_client_by_refusing_its_join()
     {
         JoinCalls calls = new();
