@@ -105,13 +105,15 @@ internal static class ListRun
             checkout.Start("a client", "client", "--name", "club", "--bank", address, "--data", data);
         await AskAsync("balance", ".00");
 
-        string members = Path.Combine(data, "members.csv");
+        // Deposits that are dated before an opening balance would be held.
+        (string members, int opening) = (Path.Combine(data, "members.csv"), list.Command == Deposit ? 0 : 100_000);
         await File.WriteAllLinesAsync(
             members,
-            ["name,balance,allowance", .. Enumerable.Range(0, Members).Select(i => $"member{i},100000,club 100000")],
+            Enumerable.Range(0, Members).Select(i => $"member{i},{opening},club 100000")
+                .Prepend("name,balance,allowance"),
             cancel);
         await AdminAsync(["import", members, "--yes"], $"in all: {Members} ");
-        await AskAsync($"balance member{Members - 1}", "100000.00");
+        await AskAsync($"balance member{Members - 1}", $"{opening}.00");
 
         string ready = $"in all: {list.Kept(rows)} READY";
         long start = Stopwatch.GetTimestamp();
