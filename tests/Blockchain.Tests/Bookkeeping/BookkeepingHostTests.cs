@@ -155,7 +155,7 @@ public sealed class BookkeepingHostTests
     private static IAccountApi Connect(Site site, ClientHost client) =>
         PaymentApi.ConnectAccount(client.Address.ToString(), site.PathOf($"clients/{client.Session.Name}"));
 
-    internal static async Task<(int Exit, string Output)> RunAsync(ClientHost client, string commands)
+    private static async Task<(int Exit, string Output)> RunAsync(ClientHost client, string commands)
     {
         using StringReader input = new(commands);
         using StringWriter output = new();

@@ -1,6 +1,9 @@
 using Blockchain.Client;
+using Blockchain.Client.Prompt;
 using Blockchain.Core.Ledger;
-using Blockchain.Tests.Bookkeeping;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Terminal;
+using Blockchain.Tests.Client;
 using Blockchain.Tests.Operations;
 
 namespace Blockchain.Tests.Releases;
@@ -38,15 +41,19 @@ public sealed class LedgerUpgradeTests
     }
 
     [Fact]
-    public async Task A_follower_withdraws_from_an_older_ledger_whose_bank_is_idle()
+    public async Task A_follower_at_a_prompt_withdraws_from_an_older_ledger_whose_bank_is_idle()
     {
         await using Site site = new();
         new Release("0.3.1").Unpack("clean.tar.gz", site.Data);
         await site.StartBankAsync();
         ClientHost alice = await site.ClientAsync("alice", follows: true);
+        await SmallNetwork.UntilAsync(alice, process => process.Phase == ClientPhase.Following);
+        (await site.StatusAsync()).Format.Should().Be(2);
 
-        (int exit, string output) = await BookkeepingHostTests.RunAsync(alice, "withdraw 0.01");
+        // Unlike a script, a prompt does not first join the lock group.
+        Reply reply = await new CommandRunner(alice.Session, TimeProvider.System)
+            .RunAsync(CommandParser.Parse("withdraw 0.01")[0].Command!, default);
 
-        exit.Should().Be(0, output);
+        reply.Exit.Should().Be(0, string.Join('\n', reply.Lines));
     }
 }
