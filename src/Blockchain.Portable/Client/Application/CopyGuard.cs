@@ -67,9 +67,14 @@ internal sealed class CopyGuard(IClientSession session, TimeProvider time, Requi
     public async Task AwaitFormatAsync(byte format)
     {
         long since = time.GetTimestamp();
-        while (session.BankReachable && time.GetElapsedTime(since) < BankWait.Patience
-            && await session.ReadAsync(process => process.Ledger.Format < format))
+        BankWait wait = new(session, time, caller.Notice);
+
+        // The link comes up a moment after the bank has admitted the client, so without one the bank is asked.
+        while (await session.ReadAsync(process => process.Ledger.Format < format)
+            && time.GetElapsedTime(since) < BankWait.Patience
+            && (session.BankReachable || await session.TrySyncAsync(requirement.BlockTimeout, caller.Cancellation)))
         {
+            wait.Notice(time.GetElapsedTime(since));
             await session.EnrollAsync(caller.Cancellation);
             await Task.Delay(BankWait.LookAgain, time, caller.Cancellation);
         }
