@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Blockchain.Bank.Admin;
-using Blockchain.Cli.Ledgers;
 using Blockchain.Cli.Treasurer.Sheets;
 using Blockchain.Client.AccountPage;
 using Blockchain.Host.Csv;
@@ -12,8 +11,12 @@ using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Cli.Treasurer;
 
+/// <summary>Reads the verified statement of a closed account from the bank at an address.</summary>
+/// <returns>Null if no closed account has that name.</returns>
+internal delegate Task<Statement?> LeaverReader(Uri bank, string name, CancellationToken cancellation);
+
 /// <summary>The routes of "Members".</summary>
-internal sealed class MemberRoutes(AdminLink link, TreasurerLog log)
+internal sealed class MemberRoutes(AdminLink link, LeaverReader readLeaver, TreasurerLog log)
 {
     private const string NoLink = "this account is claimed or closed, so it has no link. A member who has lost their "
         + "key restores a backup, or recovers the account with their guardians.";
@@ -119,20 +122,13 @@ internal sealed class MemberRoutes(AdminLink link, TreasurerLog log)
         link.RunAsync<IResult>(
             async bank =>
             {
-                using UrlSource source = new("the bank", new ReadAccess(bank.Address));
-                VerifiedLedger ledger = await VerifiedLedger.AuditAsync(source, bankKey: null, bank.Stopping);
-                if (ledger.State.FindNamed(request.Account) is not { IsClosed: true } account)
-                {
-                    throw AdminLink.Refuse("this account is not closed. Its member downloads its statement.");
-                }
-
-                StatementBuilder statement = new(ledger.State, ledger.Count, account.Id, default);
-                await ledger.ReadAsync([statement], bank.Stopping);
-                log.Did($"read the statement of {account.Name}");
+                Statement statement = await readLeaver(bank.Address, request.Account, bank.Stopping)
+                    ?? throw AdminLink.Refuse("this account is not closed. Its member downloads its statement.");
+                log.Did($"read the statement of {statement.Name}");
                 StatementFormat csv = StatementFormat.Parse("csv");
 
                 // The byte order mark tells a spreadsheet the encoding.
-                return TypedResults.Text('\ufeff' + csv.Render(statement.Build()), csv.ContentType);
+                return TypedResults.Text('\ufeff' + csv.Render(statement), csv.ContentType);
             },
             cancellationToken);
 

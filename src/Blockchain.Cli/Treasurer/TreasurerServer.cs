@@ -35,7 +35,7 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
 
     /// <exception cref="ListenFaultException">The port is in use.</exception>
     public static async Task<TreasurerServer> StartAsync(
-        TreasurerOptions options, Logs logs, CancellationToken cancellationToken)
+        TreasurerOptions options, LeaverReader readLeaver, Logs logs, CancellationToken cancellationToken)
     {
         string folder = options.Data.Treasurer;
         TreasurerAccess access = new(folder, TimeProvider.System);
@@ -64,7 +64,7 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
         AdminLink bank = new(
             new LedgerFolder(options.Data.Bank), () => IsAdmitted(current.HttpContext!, runKey, access), log,
             app.Lifetime.ApplicationStopping);
-        MapBooks(app, bank, memory, log);
+        MapBooks(app, bank, memory, readLeaver, log);
         try
         {
             Uri local = await WebListening.StartAsync(app, $"{options.Listen}", "--web", cancellationToken);
@@ -84,10 +84,11 @@ internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncD
         await app.DisposeAsync();
     }
 
-    private static void MapBooks(WebApplication app, AdminLink bank, DownloadMemory memory, TreasurerLog log)
+    private static void MapBooks(
+        WebApplication app, AdminLink bank, DownloadMemory memory, LeaverReader readLeaver, TreasurerLog log)
     {
         DownloadRoutes downloads = new(bank, memory, log);
-        (MemberRoutes members, StatusRoutes status) = (new(bank, log), new(bank, log));
+        (MemberRoutes members, StatusRoutes status) = (new(bank, readLeaver, log), new(bank, log));
         app.MapGet("/page/state", status.ReadAsync);
         app.MapPost("/page/finalize", status.FinalizeAsync);
         app.MapPost("/page/deposit", new DepositRoute(bank, memory, log).DepositAsync);

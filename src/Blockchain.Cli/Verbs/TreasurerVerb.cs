@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Net;
 using Blockchain.Bank.Store;
+using Blockchain.Cli.Ledgers;
 using Blockchain.Cli.Treasurer;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
@@ -105,7 +106,8 @@ internal static class TreasurerVerb
 
         using FolderLock held = FolderLock.Take(options.Data.Treasurer);
         using Logs logs = new(context.LogLevel, interactive: false);
-        await using TreasurerServer server = await TreasurerServer.StartAsync(options, logs, context.Stopping);
+        await using TreasurerServer server =
+            await TreasurerServer.StartAsync(options, LeaverStatement.ReadAsync, logs, context.Stopping);
         Console.Out.WriteLine($"The treasurer's page: {server.Address}");
         Console.Out.WriteLine(options.Url is null
             ? "That address is a password: it can book deposits. Press Ctrl-C to stop."

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using Blockchain.Cli.Ledgers;
 using Blockchain.Cli.Treasurer;
 using Blockchain.Cli.Treasurer.Downloads;
 using Blockchain.Cli.Treasurer.Sheets;
@@ -160,5 +161,5 @@ internal sealed class Desk : IAsyncDisposable
 
     private async Task StartServerAsync() => Server = await TreasurerServer.StartAsync(
         new(new DataFolders(Site.Data), new(IPAddress.Loopback, _port), _site.IsLoopback ? null : _site),
-        _logs, default);
+        LeaverStatement.ReadAsync, _logs, default);
 }
