@@ -91,10 +91,10 @@ checksums() {
 # Builds the browser client's static site in $browser if its sources have changed, and points the program to it.
 need_browser() {
     export BLOCKCHAIN_BROWSER_FILES="$browser"
-    browser_sources=$(checksums src/Blockchain.Browser src/Blockchain.Portable src/Blockchain.Shared \
-        src/Blockchain.Core src/Blockchain.Payments src/Blockchain.Web/wwwroot src/Directory.Build.props \
-        src/Directory.Build.targets scripts/common.sh scripts/Bundler.cs src/Blockchain.Cli/Notices.targets \
-        src/Blockchain.Cli/THIRD-PARTY-NOTICES.txt)
+    browser_sources=$(checksums src/Blockchain.Browser src/Blockchain.Client src/Blockchain.Bookkeeping \
+        src/Blockchain.Infrastructure src/Blockchain.Core src/Blockchain.Payments src/Blockchain.Pages/wwwroot \
+        src/Directory.Build.props src/Directory.Build.targets scripts/common.sh scripts/Bundler.cs \
+        src/Blockchain.Cli/Notices.targets src/Blockchain.Cli/THIRD-PARTY-NOTICES.txt)
     ! is_browser_built || return 0
     need_sdk
     lock_build

@@ -4,7 +4,8 @@ using Blockchain.Bank.Prompt;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Bank.Web;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -39,30 +40,30 @@ public sealed class BankHost : LoopHost
     public Uri? Invitation { get; private set; }
 
     /// <summary>Read it only while the loop is not running.</summary>
-    internal Core.Ledger.LedgerState Ledger => _app.Services.GetRequiredService<BankStart>().Ledger;
+    public Core.Ledger.LedgerState Ledger => _app.Services.GetRequiredService<BankStart>().Ledger;
 
     /// <summary>The stored ledger, which any thread may read.</summary>
-    internal ILedgerStore Store => _app.Services.GetRequiredService<ILedgerStore>();
+    public ILedgerStore Store => _app.Services.GetRequiredService<ILedgerStore>();
 
     /// <summary>Where automatic backups are reported.</summary>
-    internal BackupMonitor Backups => _app.Services.GetRequiredService<BackupMonitor>();
+    public BackupMonitor Backups => _app.Services.GetRequiredService<BackupMonitor>();
 
     /// <summary>Whether a failover has lost entries that the operator has not cleared.</summary>
-    internal bool HasLosses => _app.Services.GetService<LossMonitor>() is { Count: > 0 };
+    public bool HasLosses => _app.Services.GetService<LossMonitor>() is { Count: > 0 };
 
     /// <summary>Where the web listener listens; null if there is none.</summary>
-    internal Uri? WebAddress => _web?.Address;
+    public Uri? WebAddress => _web?.Address;
 
     /// <summary>The current invitation as a link for a browser; null without a web listener.</summary>
-    internal Uri? WebLink => _app.Services.GetRequiredService<Invitation>().FindWebLink();
+    public Uri? WebLink => _app.Services.GetRequiredService<Invitation>().FindWebLink();
 
     /// <summary>Opens and checks the ledger, and prepares everything; nothing listens yet.</summary>
     /// <param name="logging">Says where logs go; null for nowhere.</param>
     /// <param name="time">Clocks; null for the system's.</param>
     /// <param name="taken">The ledger, where the options name one that others can reach; the host closes it.</param>
     /// <exception cref="OptionsValidationException">The options are wrong.</exception>
-    /// <exception cref="Host.Files.StoreFaultException">The data folder cannot be used.</exception>
-    /// <exception cref="Host.Files.IntegrityException">The stored ledger contradicts itself.</exception>
+    /// <exception cref="Infrastructure.Files.StoreFaultException">The data folder cannot be used.</exception>
+    /// <exception cref="Infrastructure.Files.IntegrityException">The stored ledger contradicts itself.</exception>
     public static BankHost Build(
         BankOptions options, Action<ILoggingBuilder>? logging = null, TimeProvider? time = null,
         TakenLedger? taken = null)

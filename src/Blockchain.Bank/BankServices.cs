@@ -1,4 +1,5 @@
 using Blockchain.Bank.Admin;
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Failover;
 using Blockchain.Bank.Forks;
 using Blockchain.Bank.Postgres;
@@ -6,10 +7,11 @@ using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Bank.Web;
 using Blockchain.Core.Protocol;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -78,6 +80,9 @@ public static class BankServices
             json.SerializerOptions.TypeInfoResolverChain.Insert(4, WebJson.Default);
             json.SerializerOptions.TypeInfoResolverChain.Insert(5, TreasurerJson.Default);
         });
+
+        // Hosting has made this call too, but it cannot see the XML comments of the admin contracts.
+        services.AddOpenApi();
         services.Configure<OpenApiOptions>("v1", BankOpenApi.Describe);
         services.AddLazyMetrics(BankMetrics.Meter);
         services.AddHealthChecks().AddCheck<BankHealth>("bank");

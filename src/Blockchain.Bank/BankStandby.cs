@@ -2,9 +2,9 @@ using Blockchain.Bank.Failover;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Keys;
 using Microsoft.Extensions.Options;
 
 namespace Blockchain.Bank;
@@ -35,7 +35,7 @@ public static class BankStandby
 
     /// <summary>Takes the ledger and builds a bank on it. If the ledger is lost in between, it stands by again.
     /// </summary>
-    internal static async Task<(BankHost Host, ILedgerStore Store)> BuildAsync(
+    public static async Task<(BankHost Host, ILedgerStore Store)> BuildAsync(
         BankOptions options, SeenHistory seen, Action<string> tell, Func<TakenLedger, BankHost> build,
         CancellationToken cancel)
     {

@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices.JavaScript;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Browser;
 

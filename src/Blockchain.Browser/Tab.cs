@@ -6,10 +6,10 @@ using Blockchain.Client.Files;
 using Blockchain.Client.Links;
 using Blockchain.Client.Service;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
-using Blockchain.Host.Links;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
+using Blockchain.Infrastructure.Links;
 
 namespace Blockchain.Browser;
 

@@ -3,7 +3,7 @@ using Blockchain.Client.AccountPage;
 using Blockchain.Client.Files;
 using Blockchain.Client.Service;
 using Blockchain.Core;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Microsoft.Extensions.Primitives;
 
 namespace Blockchain.Browser;

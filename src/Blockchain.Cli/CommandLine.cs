@@ -2,12 +2,13 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Parsing;
 using Blockchain.Cli.Verbs;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Cli;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Blockchain.Bank.Admin;
-using Blockchain.Commands.Settings;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Cli;
 

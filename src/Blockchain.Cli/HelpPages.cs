@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Cli;
 

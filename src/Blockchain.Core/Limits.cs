@@ -37,7 +37,7 @@ public static class Limits
     internal const int RoundFollowers = 24;
 
     /// <summary>Blocks that the bank sends on a link unasked. A client that lacks more fetches them.</summary>
-    internal const int PushedBlocks = 256;
+    public const int PushedBlocks = 256;
 
     /// <summary>Characters in the name of a client.</summary>
     public const int NameCharacters = 32;
@@ -56,7 +56,7 @@ public static class Limits
     internal const int ViewChanges = 4_096;
 
     /// <summary>Earlier key changes that one join carries.</summary>
-    internal const int KeyHandovers = 16;
+    public const int KeyHandovers = 16;
 
     /// <summary>Characters in the memo of a transfer.</summary>
     public const int MemoCharacters = 70;

@@ -2,7 +2,7 @@ using System.Net.Http.Headers;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Refit;
 
 namespace Blockchain.Payments;

@@ -19,10 +19,10 @@ using Blockchain.Benchmarks.Signers;
 using Blockchain.Benchmarks.Strangers;
 using Blockchain.Benchmarks.Tabs;
 using Blockchain.Benchmarks.Wallets;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
 using Blockchain.Core;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Benchmarks;
 

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using Blockchain.Benchmarks.Network;
 using Blockchain.Client.Service;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
 using Blockchain.Core;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Benchmarks;
 

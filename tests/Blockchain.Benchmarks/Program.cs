@@ -2,8 +2,8 @@ using System.CommandLine;
 using System.Reflection;
 using BenchmarkDotNet.Running;
 using Blockchain.Benchmarks;
-using Blockchain.Commands;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
 
 if (args is ["--micro", .. string[] options])
 {

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using Blockchain.Bank;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Tests.Listener;
 
 namespace Blockchain.Tests;

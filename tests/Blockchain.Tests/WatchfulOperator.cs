@@ -1,5 +1,6 @@
 using Blockchain.Bank.Service;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Bank;
 
 namespace Blockchain.Tests;
 

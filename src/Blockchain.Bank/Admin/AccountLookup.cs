@@ -1,7 +1,7 @@
 using System.Globalization;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Bank.Admin;

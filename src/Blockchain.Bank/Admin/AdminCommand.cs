@@ -1,13 +1,13 @@
-using Blockchain.Host;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Bank.Contracts;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 
 /// <summary>The result of an admin command.</summary>
 /// <param name="Json">One of the types of <see cref="AdminJson"/>, for <c>--json</c>.</param>
 /// <param name="Lines">The same for people.</param>
-internal sealed record AdminReply(object Json, params string[] Lines)
+public sealed record AdminReply(object Json, params string[] Lines)
 {
     /// <summary>The exit code of the subcommand.</summary>
     public int ExitCode { get; init; }
@@ -17,10 +17,10 @@ internal sealed record AdminReply(object Json, params string[] Lines)
 }
 
 /// <summary>An admin command whose arguments have been parsed.</summary>
-internal delegate Task<AdminReply> AdminAction(IBankAdmin bank, CancellationToken cancel);
+public delegate Task<AdminReply> AdminAction(IBankAdmin bank, CancellationToken cancel);
 
 /// <summary>How the outcome of an admin command is found.</summary>
-internal enum AdminEffect
+public enum AdminEffect
 {
     /// <summary>Its action is a single request that writes.</summary>
     OneWrite,
@@ -37,7 +37,7 @@ internal enum AdminEffect
 /// <param name="Form">Its arguments and options.</param>
 /// <param name="Example">Valid arguments, for help.</param>
 /// <param name="TryParse">Parses the words after the name; null if they do not match.</param>
-internal sealed record AdminCommand(
+public sealed record AdminCommand(
     string Name, AdminParameter[] Form, string Example, string Summary, Func<AdminLine, AdminAction?> TryParse)
 {
     /// <summary>The arguments and options of a second way to call it; null if there is only one.</summary>

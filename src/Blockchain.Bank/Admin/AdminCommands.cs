@@ -1,13 +1,14 @@
-using Blockchain.Host;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Bank.Contracts;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Text;
 using static Blockchain.Bank.Admin.AdminParameter;
 
 namespace Blockchain.Bank.Admin;
 
 /// <summary>The grammar and output of every admin command. The subcommands, the prompt and their help are all built
 /// from <see cref="All"/>.</summary>
-internal static class AdminCommands
+public static class AdminCommands
 {
     /// <summary>The commands, in the order in which help lists them.</summary>
     public static IReadOnlyList<AdminCommand> All { get; } =

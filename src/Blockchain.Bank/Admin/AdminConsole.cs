@@ -1,14 +1,14 @@
 using Blockchain.Bank.Store;
-using Blockchain.Commands;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 
 /// <summary>How an admin command talks to the operator before it acts.</summary>
 /// <param name="Notices">For text that is not part of the result.</param>
 /// <param name="Ask">Shows a question and reads a line; null without a terminal.</param>
-internal sealed record AdminConsole(TextWriter Notices, Func<string, Task<string?>>? Ask)
+public sealed record AdminConsole(TextWriter Notices, Func<string, Task<string?>>? Ask)
 {
     public static AdminConsole None => new(TextWriter.Null, null);
 

@@ -1,10 +1,10 @@
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 
 /// <summary>Lays out the help of the admin commands, for a shell and for the bank's prompt.</summary>
-internal static class AdminHelp
+public static class AdminHelp
 {
     private const int Columns = 80;
     private const int DescriptionColumn = 26;

@@ -1,12 +1,12 @@
-using Blockchain.Host;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Bookkeeping.Lists;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 
 /// <summary>The words after the name of an admin command, to be read with the options that it declares.</summary>
-internal sealed record AdminLine(AdminCommand Command, CommandWords Written, AdminConsole Console)
+public sealed record AdminLine(AdminCommand Command, CommandWords Written, AdminConsole Console)
 {
     public IReadOnlyList<string> Words => Written.Words;
 

@@ -3,7 +3,7 @@ namespace Blockchain.Bank.Admin;
 /// <summary>An argument or option of an admin command.</summary>
 /// <param name="Term">As help shows it: <c>NAME</c>, <c>[MEMO]</c>, <c>open|closed</c>, <c>--yes</c> or
 /// <c>--key KEY</c>.</param>
-internal sealed record AdminParameter(string Term, string Description)
+public sealed record AdminParameter(string Term, string Description)
 {
     public static AdminParameter Account { get; } = new("NAME", "The account's name or number.");
 

@@ -6,7 +6,7 @@ namespace Blockchain.Bank.Admin;
 /// <summary>Whether the bank has a current backup, for <c>status</c> and the metrics. Any thread may read it. A report
 /// expires, so a backup that hangs is flagged too.</summary>
 /// <param name="folder">The folder of <c>--backup</c>; null without that option.</param>
-internal sealed class BackupMonitor(LedgerState ledger, string? folder, TimeProvider time)
+public sealed class BackupMonitor(LedgerState ledger, string? folder, TimeProvider time)
 {
     private readonly long _blocksAtStart = ledger.Count;
     private volatile Report _last = new("the first one since the start has not finished.", 0, TimeSpan.Zero);

@@ -1,9 +1,11 @@
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Failover;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Bank.Admin;
 
@@ -12,7 +14,7 @@ namespace Blockchain.Bank.Admin;
 /// <param name="revoker">Null in the same case.</param>
 /// <param name="forks">Null in the same case.</param>
 /// <param name="losses">Null unless the ledger is in PostgreSQL.</param>
-internal sealed class BankAdmin(
+public sealed class BankAdmin(
     BankService service, Importer? importer = null, Revoker? revoker = null, ForkResolver? forks = null,
     LossMonitor? losses = null, BackupMonitor? backups = null) : IBankAdmin
 {

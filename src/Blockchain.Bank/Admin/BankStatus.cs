@@ -1,9 +1,11 @@
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Service;
 using Blockchain.Core;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Bank.Admin;
 

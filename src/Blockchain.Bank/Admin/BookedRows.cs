@@ -1,5 +1,5 @@
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Bank.Contracts;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 

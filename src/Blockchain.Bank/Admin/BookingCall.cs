@@ -1,6 +1,6 @@
-using Blockchain.Commands;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Bank.Admin;
 

@@ -1,8 +1,8 @@
+using Blockchain.Bookkeeping.Lists;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 

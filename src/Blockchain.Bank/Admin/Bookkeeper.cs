@@ -1,10 +1,12 @@
 using System.Buffers.Binary;
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Service;
+using Blockchain.Bookkeeping.Lists;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Text;
 using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Bank.Admin;

@@ -1,7 +1,7 @@
-using Blockchain.Host;
-using Blockchain.Host.Http;
-using Blockchain.Host.Statements;
-using Blockchain.Host.Terminal;
+using Blockchain.Bank.Contracts;
+using Blockchain.Bookkeeping.Statements;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 

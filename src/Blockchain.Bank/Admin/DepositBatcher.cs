@@ -1,6 +1,6 @@
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
-using Blockchain.Host.Terminal;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 

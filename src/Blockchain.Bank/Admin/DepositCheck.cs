@@ -1,9 +1,10 @@
+using Blockchain.Bookkeeping.Lists;
 using Blockchain.Core;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Terminal;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 

@@ -1,7 +1,7 @@
+using Blockchain.Bank.Contracts;
+using Blockchain.Bookkeeping.Lists;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 

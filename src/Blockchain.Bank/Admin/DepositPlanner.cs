@@ -1,11 +1,12 @@
 using System.Globalization;
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Service;
+using Blockchain.Bookkeeping.Lists;
 using Blockchain.Core;
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 

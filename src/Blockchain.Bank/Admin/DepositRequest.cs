@@ -1,7 +1,7 @@
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 

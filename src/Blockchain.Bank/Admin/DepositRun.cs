@@ -1,6 +1,7 @@
-using Blockchain.Commands;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Bank.Contracts;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Bank.Admin;
 

@@ -1,7 +1,8 @@
 using System.Globalization;
+using Blockchain.Bank.Contracts;
+using Blockchain.Bookkeeping.Lists;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using static System.FormattableString;
 
 namespace Blockchain.Bank.Admin;

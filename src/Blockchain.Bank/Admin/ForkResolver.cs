@@ -1,15 +1,15 @@
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Forks;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
 
 namespace Blockchain.Bank.Admin;
 
 /// <summary>Describes the fork that has stopped the bank, and resolves it in favor of the bank's history.</summary>
-internal sealed class ForkResolver(BankService service, ILedgerStore store, BranchStore branches)
+public sealed class ForkResolver(BankService service, ILedgerStore store, BranchStore branches)
 {
     public async Task<ForkDto> DescribeAsync(CancellationToken cancel)
     {

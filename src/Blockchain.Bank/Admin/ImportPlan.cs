@@ -1,6 +1,6 @@
+using Blockchain.Bookkeeping.Lists;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Csv;
 
 namespace Blockchain.Bank.Admin;
 

@@ -1,18 +1,20 @@
 using System.Globalization;
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
+using Blockchain.Bookkeeping.Lists;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Bank.Admin;
 
 /// <summary>Opens the accounts of a member list in one view change, and writes their invitations. Reading, planning
 /// and signing happen away from the event loop.</summary>
-internal sealed class Importer(BankService service, ILedgerStore store, PersonalInvitations invitations)
+public sealed class Importer(BankService service, ILedgerStore store, PersonalInvitations invitations)
 {
     private static readonly ListErrors Errors = new("nothing was imported");
     private readonly OrderRunner _orders = new(service);

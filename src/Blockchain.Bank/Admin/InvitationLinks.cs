@@ -1,9 +1,9 @@
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Bank.Admin;
 

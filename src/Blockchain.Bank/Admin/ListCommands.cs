@@ -1,9 +1,10 @@
 using System.Globalization;
-using Blockchain.Commands;
-using Blockchain.Host;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Bank.Contracts;
+using Blockchain.Bookkeeping.Lists;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 

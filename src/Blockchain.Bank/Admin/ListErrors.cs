@@ -1,5 +1,6 @@
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
+using Blockchain.Bank.Contracts;
+using Blockchain.Bookkeeping.Lists;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Bank.Admin;
 

@@ -1,7 +1,8 @@
-using Blockchain.Host;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Bank.Contracts;
+using Blockchain.Bookkeeping.Lists;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 

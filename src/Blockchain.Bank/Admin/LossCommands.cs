@@ -1,6 +1,7 @@
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Store;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Bank.Admin;
 

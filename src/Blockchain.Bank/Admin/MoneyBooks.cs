@@ -1,7 +1,7 @@
+using Blockchain.Bank.Contracts;
+using Blockchain.Bookkeeping.Lists;
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
+using Blockchain.Core.Protocol.Bank;
 
 namespace Blockchain.Bank.Admin;
 

@@ -1,6 +1,6 @@
+using Blockchain.Bank.Contracts;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Admin;
 

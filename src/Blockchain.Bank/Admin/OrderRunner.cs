@@ -1,6 +1,8 @@
 using Blockchain.Bank.Service;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
 using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Bank.Admin;

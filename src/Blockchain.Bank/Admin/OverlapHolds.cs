@@ -1,6 +1,6 @@
+using Blockchain.Bank.Contracts;
+using Blockchain.Bookkeeping.Lists;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
 
 namespace Blockchain.Bank.Admin;
 

@@ -1,5 +1,5 @@
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
+using Blockchain.Bank.Contracts;
+using Blockchain.Bookkeeping.Lists;
 
 namespace Blockchain.Bank.Admin;
 

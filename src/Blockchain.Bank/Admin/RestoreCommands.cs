@@ -1,11 +1,11 @@
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Bank.Contracts;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Bank.Admin;
 
 /// <summary>The grammar and output of the admin commands that give up blocks: <c>release</c> and <c>resolve</c>.
 /// </summary>
-internal static class RestoreCommands
+public static class RestoreCommands
 {
     public const string OpenEveryDevice =
         "Ask the members to open their account on every device that they use, and to leave it open.";

@@ -1,16 +1,18 @@
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Bank.Admin;
 
 /// <summary>Withdraws access: that of a closed account's key, and that of a leaked personal invitation.</summary>
-internal sealed class Revoker(BankService service, KeyPair keys, Invitation general, PersonalInvitations personal)
+public sealed class Revoker(BankService service, KeyPair keys, Invitation general, PersonalInvitations personal)
 {
     private readonly OrderRunner _orders = new(service);
 

@@ -1,8 +1,10 @@
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Service;
+using Blockchain.Bookkeeping.Statements;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
-using Blockchain.Host.Statements;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Infrastructure.Http;
 using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Bank.Admin;

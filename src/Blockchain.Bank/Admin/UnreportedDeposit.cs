@@ -2,8 +2,8 @@ using System.Security.Cryptography;
 using System.Text;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Bank.Admin;
 

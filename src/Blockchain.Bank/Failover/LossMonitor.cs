@@ -1,15 +1,15 @@
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Files;
 using Microsoft.Extensions.Hosting;
 
 namespace Blockchain.Bank.Failover;
 
 /// <summary>Shows the reported losses at the active bank: in its log, its metrics and <c>admin status</c>. It polls,
 /// because the bank that finds a loss is usually a standby.</summary>
-internal sealed class LossMonitor(ILossTable table, LossReports reports, BankService service) : BackgroundService
+public sealed class LossMonitor(ILossTable table, LossReports reports, BankService service) : BackgroundService
 {
     private static readonly TimeSpan Period = TimeSpan.FromSeconds(2);
 

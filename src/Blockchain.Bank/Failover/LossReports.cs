@@ -5,7 +5,7 @@ namespace Blockchain.Bank.Failover;
 /// <summary>Every loss that this process has found or read. It keeps them because another failover can lose the reports
 /// too.</summary>
 /// <param name="tell">Takes a message for the operator.</param>
-internal sealed class LossReports(Action<string> tell)
+public sealed class LossReports(Action<string> tell)
 {
     private const int MaxNamed = 10;
 

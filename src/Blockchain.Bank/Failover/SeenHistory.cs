@@ -1,13 +1,13 @@
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Bank.Failover;
 
 /// <summary>The history that this process has written to PostgreSQL or read from it. A replica that is promoted while
 /// it lags lacks the end. Each block that this bank has seen is then written again or reported as lost.</summary>
-internal sealed class SeenHistory
+public sealed class SeenHistory
 {
     private readonly Action<string> _tell;
     private readonly RecentBlocks _recent;

@@ -8,7 +8,7 @@ namespace Blockchain.Bank.Forks;
 /// <param name="Base">The last block that it shares with the ledger.</param>
 /// <param name="Blocks">The blocks after that one, up to the checkpoint.</param>
 /// <param name="Uncovered">What the client claims to hold after the checkpoint. Nothing authenticates it.</param>
-internal sealed record Branch(string Holder, Checkpoint Checkpoint, BlockRef Base, Block[] Blocks, Block[] Uncovered)
+public sealed record Branch(string Holder, Checkpoint Checkpoint, BlockRef Base, Block[] Blocks, Block[] Uncovered)
 {
     public BankInput.ForkReported Report { get; } =
         new(Holder, Checkpoint, Base.Index + 1, HashesAfter(Base.Hash, Blocks));

@@ -1,13 +1,13 @@
 using System.Text;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Bank.Forks;
 
 /// <summary>Keeps the longest reported branch of each fork as evidence: in the bank's folder, and beside a ledger in
 /// PostgreSQL, where a standby finds it after a failover.</summary>
-internal sealed class BranchStore(LedgerFolder folder, ILedgerStore store)
+public sealed class BranchStore(LedgerFolder folder, ILedgerStore store)
 {
     private readonly string _folder = Path.Combine(folder.Path, "forks");
     private readonly PostgresForkTable? _table = (store as PostgresLedgerStore)?.Forks;

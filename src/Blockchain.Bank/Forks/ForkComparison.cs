@@ -1,6 +1,6 @@
+using Blockchain.Bank.Contracts;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
 
 namespace Blockchain.Bank.Forks;
 

@@ -3,7 +3,7 @@ using Blockchain.Bank.Service;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Bank.Forks;
 

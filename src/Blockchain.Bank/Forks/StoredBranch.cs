@@ -2,8 +2,8 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Bank.Forks;
 

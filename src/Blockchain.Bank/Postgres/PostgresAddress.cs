@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
-using Blockchain.Host.Files;
-using Blockchain.Host.Links;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Links;
 using Npgsql;
 
 namespace Blockchain.Bank.Postgres;
@@ -104,7 +104,7 @@ public sealed partial class PostgresAddress
 
     /// <summary>Call it before taking a ledger in order to read it as well. Commits keep one connection busy.</summary>
     /// <exception cref="StoreFaultException">The pool would have no connection left for reading.</exception>
-    internal void EnsureRoomToRead()
+    public void EnsureRoomToRead()
     {
         if (MaxConnections < 2)
         {
@@ -122,7 +122,7 @@ public sealed partial class PostgresAddress
 
     /// <summary>Whether a prepared statement has vanished or already exists, as happens behind a pooler in
     /// transaction mode. Trying again cannot help.</summary>
-    internal static bool IsPoolerFault(Exception fault) => fault.GetBaseException() is PostgresException
+    public static bool IsPoolerFault(Exception fault) => fault.GetBaseException() is PostgresException
     {
         SqlState: PostgresErrorCodes.InvalidSqlStatementName or PostgresErrorCodes.DuplicatePreparedStatement,
     };

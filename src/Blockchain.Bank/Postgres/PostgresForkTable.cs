@@ -1,4 +1,4 @@
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Npgsql;
 
 namespace Blockchain.Bank.Postgres;

@@ -1,7 +1,7 @@
 using Blockchain.Bank.Store;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Npgsql;
 
 namespace Blockchain.Bank.Postgres;
@@ -37,7 +37,7 @@ public sealed class PostgresLedger : ILedgerReader, ISharedLedger
         (_address, _command, _owned) = (address, command, owned);
 
     /// <summary>Number of blocks, if none is missing.</summary>
-    internal long Count =>
+    public long Count =>
         Query($"SELECT coalesce(max(idx) + 1, 0) FROM {Schema}.ledger", static row => row.GetInt64(0))[0];
 
     ILossTable ISharedLedger.Losses => new PostgresLossTable(_address, this);

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Npgsql;
 
 namespace Blockchain.Bank.Postgres;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using Blockchain.Bank.Store;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Npgsql;
 
 namespace Blockchain.Bank.Postgres;

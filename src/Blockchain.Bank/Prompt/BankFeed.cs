@@ -7,7 +7,7 @@ namespace Blockchain.Bank.Prompt;
 
 /// <summary>The transfers and events that appear above the bank's prompt. The ledger never waits for them: under load
 /// transfers are only counted, and if the terminal falls behind, the oldest lines are dropped.</summary>
-internal sealed class BankFeed : IBankObserver, IDisposable
+public sealed class BankFeed : IBankObserver, IDisposable
 {
     public const int Capacity = 4_096;
 

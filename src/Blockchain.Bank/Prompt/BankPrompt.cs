@@ -5,10 +5,12 @@ using Blockchain.Bank.Store;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Hosting.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Bank.Prompt;
 
@@ -41,7 +43,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
     internal BankAdmin Admin { get; init; } = new(service);
 
     /// <summary>Shows a question and reads the answer; null without a terminal.</summary>
-    internal Func<string, Task<string?>>? Ask { get; set; }
+    public Func<string, Task<string?>>? Ask { get; set; }
 
     /// <summary>The commands, or the options of a command, that begin with the last word of what was typed.</summary>
     public static IReadOnlyList<string> Complete(string before)

@@ -1,8 +1,8 @@
 using Blockchain.Bank.Store;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Bank.Prompt;
 

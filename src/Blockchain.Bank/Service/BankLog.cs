@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 namespace Blockchain.Bank.Service;
 
 /// <summary>The bank's log events. Operators alert on their ids and names, so those never change.</summary>
-internal sealed partial class BankLog(ILogger logger)
+public sealed partial class BankLog(ILogger logger)
 {
     private static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(1);
 

@@ -1,5 +1,5 @@
 using Blockchain.Bank.Store;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Keys;
 using Microsoft.Extensions.Hosting;
 
 namespace Blockchain.Bank.Service;

@@ -2,7 +2,7 @@ using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Links;
+using Blockchain.Infrastructure.Links;
 
 namespace Blockchain.Bank.Service;
 

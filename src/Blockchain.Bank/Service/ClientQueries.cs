@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
-using Blockchain.Host.Links;
+using Blockchain.Infrastructure.Links;
 
 namespace Blockchain.Bank.Service;
 

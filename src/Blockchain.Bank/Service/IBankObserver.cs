@@ -4,7 +4,7 @@ using Blockchain.Core.Protocol;
 namespace Blockchain.Bank.Service;
 
 /// <summary>Is called on the bank's loop, so it must not wait, or keep what it is given.</summary>
-internal interface IBankObserver
+public interface IBankObserver
 {
     void OnEvent(BankEvent happened, Wording names);
 

@@ -2,7 +2,7 @@ using Blockchain.Bank.Store;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Bank.Service;
 

@@ -1,9 +1,10 @@
 using System.Net.WebSockets;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
-using Blockchain.Host.Links;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
+using Blockchain.Infrastructure.Links;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 

@@ -1,6 +1,6 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
-using Blockchain.Host.Links;
+using Blockchain.Infrastructure.Links;
 
 namespace Blockchain.Bank.Service;
 

@@ -2,15 +2,15 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text.Json;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Bank.Store;
 
 /// <summary>The owner-only file that tells <c>admin</c> and <c>backup</c> where the bank listens and authenticates
 /// them. The token is new on every start, so a copy of the file is useless once the bank stops.</summary>
-internal sealed class AdminCredential(LedgerFolder folder)
+public sealed class AdminCredential(LedgerFolder folder)
 {
     private const int Format = 1;
 

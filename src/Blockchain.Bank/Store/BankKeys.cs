@@ -1,13 +1,13 @@
 using System.Text;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Bank.Store;
 
 /// <summary>The bank's key pair on disk: what proves that it is the same bank as before.</summary>
-internal static class BankKeys
+public static class BankKeys
 {
     /// <summary>Loads the key of a folder, or makes one for a bank that has none yet; <see cref="Keep"/> writes it.
     /// </summary>

@@ -3,7 +3,7 @@ using Blockchain.Core.Ledger;
 namespace Blockchain.Bank.Store;
 
 /// <summary>A ledger in a replicated database, as any of its banks can use it without holding it.</summary>
-internal interface ISharedLedger
+public interface ISharedLedger
 {
     ILossTable Losses { get; }
 
@@ -19,7 +19,7 @@ internal interface ISharedLedger
 
 /// <summary>The losses that banks have reported. Writes need no fencing: a report is true whichever bank made it.
 /// </summary>
-internal interface ILossTable
+public interface ILossTable
 {
     /// <summary>The number of entries that <see cref="ReadOpen"/> returns.</summary>
     int CountOpen();
@@ -37,7 +37,7 @@ internal interface ILossTable
 /// <param name="Id">The same at every bank that reports the block.</param>
 /// <param name="Block">The lost block, or the last one of a range; null for a setting.</param>
 /// <param name="Canonical">The block's bytes, as evidence; null for a range or a setting.</param>
-internal sealed record LostEntry(string Id, string Text, BlockRef? Block = null, byte[]? Canonical = null)
+public sealed record LostEntry(string Id, string Text, BlockRef? Block = null, byte[]? Canonical = null)
 {
     public static string Describe(long? block, string text) => block is null ? text : $"block {block}  {text}";
 

@@ -2,9 +2,9 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Bank.Store;
 
@@ -40,12 +40,12 @@ public sealed class Invitation(LedgerFolder folder)
 
     /// <summary>The invitation as a link for a browser; null if the bank last ran without a web listener.</summary>
     /// <exception cref="StoreFaultException">A file cannot be read.</exception>
-    internal Uri? FindWebLink() =>
+    public Uri? FindWebLink() =>
         FindWebSite() is { } site && Find() is { } line ? new Uri(site, line.Fragment) : null;
 
     /// <summary>Where links lead; null if the bank last ran without a web listener.</summary>
     /// <exception cref="StoreFaultException">The file cannot be read.</exception>
-    internal Uri? FindWebSite() => Read(folder.WebSite);
+    public Uri? FindWebSite() => Read(folder.WebSite);
 
     /// <param name="site">Where links lead; null if there is no web listener.</param>
     /// <exception cref="StoreFaultException">The file cannot be changed.</exception>

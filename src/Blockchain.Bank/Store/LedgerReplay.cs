@@ -1,7 +1,7 @@
 using Blockchain.Core.Audit;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Bank.Store;
 

@@ -1,9 +1,10 @@
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Sqlite;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Bank.Store;
 
 /// <summary>The seal of a stopped bank's database.</summary>
-internal static class LedgerSeal
+public static class LedgerSeal
 {
     /// <summary>Seals a closed database.</summary>
     /// <exception cref="StoreFaultException">The seal cannot be written.</exception>

@@ -7,7 +7,7 @@ namespace Blockchain.Bank.Store;
 /// </param>
 /// <param name="Revision">Orders the changes within a term.</param>
 /// <param name="Setting">See <see cref="PolicySettings"/>.</param>
-internal sealed record PolicyChange(string Term, long Revision, string Setting)
+public sealed record PolicyChange(string Term, long Revision, string Setting)
 {
     public bool Concerns(string setting) => Setting.Equals(setting, StringComparison.OrdinalIgnoreCase);
 
@@ -18,7 +18,7 @@ internal sealed record PolicyChange(string Term, long Revision, string Setting)
 /// <summary>A policy with a version vector for each setting, which tells a rollback from a later change.</summary>
 /// <param name="Changes">The last change of each setting in each term. It is empty in a ledger that only one bank can
 /// reach, in a backup, and after a bank older than 0.9.0 has written the policy.</param>
-internal sealed record OrderedPolicy(BankPolicy Policy, IReadOnlyList<PolicyChange> Changes)
+public sealed record OrderedPolicy(BankPolicy Policy, IReadOnlyList<PolicyChange> Changes)
 {
     // Not a setting: it marks the policies whose changes were all recorded since a common ancestor.
     private const string Origin = "origin";

@@ -1,12 +1,12 @@
 using System.Text;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Bank.Store;
 
 /// <summary>Tells a bank's folder from a copy of it, by a file that contains its own identity. The bank creates the
 /// file anew at each start and stop, and once a minute while it writes, so that an older copy is noticed even if it
 /// overwrites the folder in place.</summary>
-internal static class OriginMark
+public static class OriginMark
 {
     /// <summary>Whether a folder is a copy, of a bank's or of a backup. One of an older release has no mark.</summary>
     public static bool IsCopy(LedgerFolder folder) => LedgerFolder.IsWritten(folder.Origin)

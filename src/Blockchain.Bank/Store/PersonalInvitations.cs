@@ -1,17 +1,17 @@
 using System.Text;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Files;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Bank.Store;
 
 /// <summary>Derives an account's invitation.</summary>
 /// <param name="reinvitedAfter">Null for its first one.</param>
-internal delegate PersonalInvitation InvitationSource(string name, Hash? reinvitedAfter);
+public delegate PersonalInvitation InvitationSource(string name, Hash? reinvitedAfter);
 
 /// <summary>The invitations of imported accounts, and the owner-only files from which the treasurer hands them out.
 /// The files can always be written again, so they are neither flushed nor backed up.</summary>
-internal sealed class PersonalInvitations(LedgerFolder folder, KeyPair bank)
+public sealed class PersonalInvitations(LedgerFolder folder, KeyPair bank)
 {
     private readonly Lock _files = new();
     private readonly TaskCompletionSource<Uri> _address = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -1,7 +1,8 @@
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Sqlite;
+using Blockchain.Infrastructure.Files;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 

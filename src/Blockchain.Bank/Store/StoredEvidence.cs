@@ -1,12 +1,12 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Bank.Store;
 
 /// <summary>The part of a stored policy that records missing blocks and forks.</summary>
-internal sealed record StoredEvidence(
+public sealed record StoredEvidence(
     StoredEvidence.Held?[] Missing, StoredEvidence.Held? Fork, StoredEvidence.Position?[] Abandoned)
 {
     /// <summary>The evidence in a policy; null if it has none.</summary>
@@ -39,7 +39,7 @@ internal sealed record StoredEvidence(
             Divergence = held.Divergence is null ? null : Read(held.Divergence),
         };
 
-    internal sealed record Position(long Index, string Hash);
+    public sealed record Position(long Index, string Hash);
 
-    internal sealed record Held(string Holder, CheckpointDto Checkpoint, Position? Divergence);
+    public sealed record Held(string Holder, CheckpointDto Checkpoint, Position? Divergence);
 }

@@ -4,12 +4,12 @@ using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Bank.Store;
 
 /// <summary>A <see cref="BankPolicy"/> as a store keeps it.</summary>
-internal sealed record StoredPolicy(
+public sealed record StoredPolicy(
     int Version, long DepositMinor, bool AdmissionOpen, string[] Suspended, bool AwaitsAllAccounts,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? ReleasedAccounts = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? Revoked = null,
@@ -56,7 +56,8 @@ internal sealed record StoredPolicy(
         {
             return new(
                 stored.Evidence?.AddTo(policy) ?? policy,
-                [.. (stored.Changes ?? []).Select(change => change ?? throw Host.Http.Parse.Fault("changes"))]);
+                [.. (stored.Changes ?? [])
+                    .Select(change => change ?? throw Infrastructure.Http.Parse.Fault("changes"))]);
         }
         catch (FormatFaultException fault)
         {

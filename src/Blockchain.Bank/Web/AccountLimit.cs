@@ -1,6 +1,6 @@
 using System.Net;
 using Blockchain.Core;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
 
 namespace Blockchain.Bank.Web;
 

@@ -1,8 +1,10 @@
 using Blockchain.Bank.Admin;
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
+using Blockchain.Bookkeeping.Lists;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;

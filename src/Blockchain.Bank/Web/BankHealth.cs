@@ -2,8 +2,9 @@ using Blockchain.Bank.Admin;
 using Blockchain.Bank.Prompt;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Blockchain.Bank.Web;

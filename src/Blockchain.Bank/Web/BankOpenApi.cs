@@ -1,4 +1,5 @@
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Http;
 using Microsoft.AspNetCore.OpenApi;
 
 namespace Blockchain.Bank.Web;

@@ -1,8 +1,10 @@
 using Blockchain.Bank.Service;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Net.Http.Headers;
 

@@ -1,7 +1,8 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Files;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.StaticFiles;
 using Microsoft.Net.Http.Headers;
@@ -13,7 +14,7 @@ namespace Blockchain.Bank.Web;
 /// <remarks>Every file is also served under <c>/v/VERSION</c>, where browsers cache it for good. The page at <c>/</c>
 /// links there, and the scripts refer to each other by relative URLs, so a return visit asks for none of them.
 /// </remarks>
-internal sealed partial class BrowserFiles
+public sealed partial class BrowserFiles
 {
     private const string Variable = "BLOCKCHAIN_BROWSER_FILES";
     private const string Index = "index.html";

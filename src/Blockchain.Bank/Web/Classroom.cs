@@ -1,7 +1,7 @@
 using Blockchain.Bank.Service;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Bank.Web;
 

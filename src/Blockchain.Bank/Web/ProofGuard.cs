@@ -2,8 +2,9 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Blockchain.Bank.Service;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Bank.Web;

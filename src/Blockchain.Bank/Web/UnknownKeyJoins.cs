@@ -3,8 +3,8 @@ using Blockchain.Bank.Service;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
-using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Hosting.Http;
 
 namespace Blockchain.Bank.Web;
 

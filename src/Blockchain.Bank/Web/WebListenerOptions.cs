@@ -1,11 +1,11 @@
 using System.Net;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
 
 namespace Blockchain.Bank.Web;
 
 /// <summary>The settings of <c>bank --web</c>.</summary>
 /// <param name="Listen">Address and port; port 0 takes a free one.</param>
-internal sealed record WebListenerOptions(string Listen)
+public sealed record WebListenerOptions(string Listen)
 {
     public const int MaxClassSize = 1_000;
 

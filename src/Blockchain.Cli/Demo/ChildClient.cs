@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Blockchain.Commands.Processes;
+using Blockchain.Hosting.Commands.Processes;
 
 namespace Blockchain.Cli.Demo;
 

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using Blockchain.Commands.Processes;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Cli.Demo;
 

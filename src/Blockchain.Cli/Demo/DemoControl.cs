@@ -1,9 +1,9 @@
 using System.ComponentModel;
-using Blockchain.Commands.Processes;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
-using Blockchain.Web.Processes;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
+using Blockchain.WebUi.Processes;
 
 namespace Blockchain.Cli.Demo;
 

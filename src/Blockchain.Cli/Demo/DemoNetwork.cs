@@ -4,13 +4,14 @@ using System.Net;
 using System.Text.Json;
 using Blockchain.Bank.Web;
 using Blockchain.Client.Service;
-using Blockchain.Commands.Processes;
-using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Cli.Demo;
 

@@ -3,8 +3,8 @@ using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Cli.Demo;
 

@@ -1,4 +1,4 @@
-using Blockchain.Web.Lectures;
+using Blockchain.WebUi.Lectures;
 
 namespace Blockchain.Cli.Demo;
 

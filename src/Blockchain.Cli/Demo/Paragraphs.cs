@@ -1,4 +1,4 @@
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Cli.Demo;
 

@@ -1,7 +1,7 @@
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Cli.Demo;
 

@@ -1,6 +1,6 @@
 using Blockchain.Client.Service;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Cli.Demo;
 

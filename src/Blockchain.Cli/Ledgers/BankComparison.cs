@@ -1,12 +1,13 @@
 using Blockchain.Bank.Store;
 using Blockchain.Client.Links;
-using Blockchain.Commands.Settings;
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Cli.Ledgers;
 

@@ -1,14 +1,15 @@
 using System.Runtime.CompilerServices;
 using Blockchain.Client.Files;
+using Blockchain.Client.Hosting.Remote;
 using Blockchain.Client.Links;
-using Blockchain.Client.Remote;
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Cli.Ledgers;
 

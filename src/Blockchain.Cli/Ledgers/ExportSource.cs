@@ -2,12 +2,12 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Blockchain.Commands.Json;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Commands.Json;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Cli.Ledgers;
 

@@ -1,10 +1,11 @@
 using Blockchain.Bank.Store;
 using Blockchain.Client.Files;
 using Blockchain.Client.Links;
-using Blockchain.Commands.Settings;
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Cli.Ledgers;
 

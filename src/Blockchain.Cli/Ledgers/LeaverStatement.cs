@@ -1,5 +1,5 @@
-using Blockchain.Host.Http;
-using Blockchain.Host.Statements;
+using Blockchain.Bookkeeping.Statements;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Cli.Ledgers;
 

@@ -1,10 +1,11 @@
 using System.Text.Json;
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Cli.Ledgers;
 

@@ -1,7 +1,8 @@
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Audit;
+using Blockchain.Infrastructure.Audit;
 
 namespace Blockchain.Cli.Ledgers;
 

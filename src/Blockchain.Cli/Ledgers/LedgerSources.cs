@@ -1,10 +1,11 @@
 using System.Text.RegularExpressions;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
-using Blockchain.Commands.Json;
-using Blockchain.Commands.Settings;
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands.Json;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Chains;
 
 namespace Blockchain.Cli.Ledgers;

@@ -1,10 +1,10 @@
-using Blockchain.Commands.Json;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Commands.Json;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Applications.Chains;
 using Block = Blockchain.Open.Core.Chain.Block;
 

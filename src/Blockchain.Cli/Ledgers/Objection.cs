@@ -1,4 +1,4 @@
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Cli.Ledgers;
 

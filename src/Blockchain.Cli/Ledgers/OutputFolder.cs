@@ -1,5 +1,5 @@
-using Blockchain.Host;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Cli.Ledgers;
 

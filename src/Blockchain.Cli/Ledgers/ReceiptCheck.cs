@@ -1,3 +1,4 @@
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;

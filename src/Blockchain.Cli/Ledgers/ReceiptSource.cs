@@ -1,10 +1,11 @@
-using Blockchain.Commands.Json;
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host;
-using Blockchain.Host.Audit;
+using Blockchain.Hosting.Commands.Json;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Audit;
 
 namespace Blockchain.Cli.Ledgers;
 

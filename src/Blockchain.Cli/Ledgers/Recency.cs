@@ -1,4 +1,4 @@
-using Blockchain.Host.Statements;
+using Blockchain.Bookkeeping.Statements;
 
 namespace Blockchain.Cli.Ledgers;
 

@@ -1,7 +1,8 @@
 using System.IO.Compression;
 using Blockchain.Client.Files;
-using Blockchain.Host;
-using Blockchain.Host.Files;
+using Blockchain.Client.Receipts;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Cli.Ledgers;
 

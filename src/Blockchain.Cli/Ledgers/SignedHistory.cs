@@ -1,6 +1,6 @@
-using Blockchain.Commands;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
+using Blockchain.Infrastructure.Errors;
 
 namespace Blockchain.Cli.Ledgers;
 

@@ -1,13 +1,13 @@
 using System.Runtime.CompilerServices;
 using Blockchain.Bank.Store;
-using Blockchain.Commands.Settings;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Files;
-using Blockchain.Host.Keys;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Cli.Ledgers;
 

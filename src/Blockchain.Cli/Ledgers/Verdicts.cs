@@ -1,6 +1,6 @@
-using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Keys;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Cli.Ledgers;
 

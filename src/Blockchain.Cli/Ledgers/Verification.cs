@@ -1,9 +1,10 @@
-using Blockchain.Commands;
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Cli.Ledgers;
 

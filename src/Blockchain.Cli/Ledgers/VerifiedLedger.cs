@@ -1,11 +1,12 @@
-using Blockchain.Commands.Settings;
+using Blockchain.Bookkeeping.Statements;
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Files;
-using Blockchain.Host.Statements;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Cli.Ledgers;
 

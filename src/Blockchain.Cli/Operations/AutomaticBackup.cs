@@ -2,12 +2,12 @@ using Blockchain.Bank;
 using Blockchain.Bank.Admin;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
-using Blockchain.Cli.Ledgers;
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Cli.Operations;
 

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Blockchain.Bank.Store;
-using Blockchain.Cli.Ledgers;
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Cli.Operations;
 

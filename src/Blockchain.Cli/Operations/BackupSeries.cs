@@ -1,6 +1,6 @@
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Cli.Operations;
 

@@ -1,17 +1,20 @@
+using Blockchain.Bank.Admin;
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Client.Backup;
-using Blockchain.Commands.Settings;
+using Blockchain.Client.Receipts;
 using Blockchain.Core;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Cli.Operations;
 

@@ -1,10 +1,10 @@
 using System.Globalization;
+using Blockchain.Bookkeeping.Lists;
+using Blockchain.Bookkeeping.Statements;
 using Blockchain.Core;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
-using Blockchain.Host.Statements;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Cli.Operations;
 

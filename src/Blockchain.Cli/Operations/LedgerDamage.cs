@@ -1,7 +1,7 @@
 using Blockchain.Bank.Store;
 using Blockchain.Cli.Ledgers;
-using Blockchain.Commands;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Cli.Operations;
 

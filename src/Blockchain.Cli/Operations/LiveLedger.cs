@@ -2,7 +2,8 @@ using Blockchain.Bank;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Cli.Operations;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
+using Blockchain.Bookkeeping.Statements;
 using Blockchain.Client.Backup;
-using Blockchain.Host.Statements;
 
 namespace Blockchain.Cli.Operations;
 

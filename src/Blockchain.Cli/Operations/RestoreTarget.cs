@@ -1,8 +1,8 @@
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Client.Backup;
-using Blockchain.Host;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 using Npgsql;
 
 namespace Blockchain.Cli.Operations;

@@ -2,9 +2,9 @@ using Blockchain.Cli.Demo;
 using Blockchain.Client.Files;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Cli.Verbs;
 

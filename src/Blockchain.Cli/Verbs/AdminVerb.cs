@@ -1,12 +1,12 @@
 using System.CommandLine;
 using System.Text.Json;
 using Blockchain.Bank.Admin;
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Store;
-using Blockchain.Cli.Operations;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
 
 namespace Blockchain.Cli.Verbs;
 

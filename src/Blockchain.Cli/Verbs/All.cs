@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Blockchain.Commands.Settings;
+using Blockchain.Hosting.Commands.Settings;
 using Blockchain.Open.Applications.Verbs;
 
 namespace Blockchain.Cli.Verbs;

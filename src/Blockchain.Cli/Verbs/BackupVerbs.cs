@@ -6,9 +6,10 @@ using Blockchain.Bank.Store;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Cli.Operations;
 using Blockchain.Client.Backup;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
+using Blockchain.Client.Receipts;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Cli.Verbs;
 

@@ -1,5 +1,5 @@
-using Blockchain.Commands.Settings;
-using Blockchain.Host.Keys;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Cli.Verbs;
 

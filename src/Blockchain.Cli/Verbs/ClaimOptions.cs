@@ -4,11 +4,11 @@ using Blockchain.Cli.Ledgers;
 using Blockchain.Client;
 using Blockchain.Client.Application;
 using Blockchain.Client.Service;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Keys;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Keys;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Cli.Verbs;
 

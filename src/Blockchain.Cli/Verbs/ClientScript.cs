@@ -1,13 +1,14 @@
 using System.Diagnostics;
 using Blockchain.Client.Files;
+using Blockchain.Client.Hosting.Prompt;
+using Blockchain.Client.Hosting.Remote;
 using Blockchain.Client.Prompt;
-using Blockchain.Client.Remote;
 using Blockchain.Client.Service;
-using Blockchain.Commands;
 using Blockchain.Core;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Cli.Verbs;
 

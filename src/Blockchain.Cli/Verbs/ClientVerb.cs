@@ -1,16 +1,18 @@
 using Blockchain.Cli.Demo;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
+using Blockchain.Client.Hosting.Prompt;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
-using Blockchain.Commands;
-using Blockchain.Commands.Processes;
-using Blockchain.Commands.Settings;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Host;
-using Blockchain.Host.Keys;
-using Blockchain.Host.Loop;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Hosting.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Keys;
+using Blockchain.Infrastructure.Loop;
 using Command = System.CommandLine.Command;
 
 namespace Blockchain.Cli.Verbs;

@@ -2,9 +2,9 @@ using System.CommandLine;
 using System.Text;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Cli.Operations;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Cli.Verbs;
 

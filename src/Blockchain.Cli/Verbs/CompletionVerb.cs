@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Blockchain.Commands;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Cli.Verbs;
 

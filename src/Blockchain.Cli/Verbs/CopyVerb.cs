@@ -4,13 +4,13 @@ using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Cli.Operations;
-using Blockchain.Commands;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host;
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Commands;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Cli.Verbs;
 

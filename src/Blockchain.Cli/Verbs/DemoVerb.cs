@@ -3,12 +3,12 @@ using System.Globalization;
 using Blockchain.Bank.Store;
 using Blockchain.Cli.Demo;
 using Blockchain.Client.Service;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Web;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.WebUi;
 
 namespace Blockchain.Cli.Verbs;
 

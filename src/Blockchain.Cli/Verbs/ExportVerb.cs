@@ -1,9 +1,9 @@
 using System.CommandLine;
+using Blockchain.Bookkeeping.Statements;
 using Blockchain.Cli.Ledgers;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Statements;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Cli.Verbs;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
+using Blockchain.Bookkeeping.Lists;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Lab.Exams;
 
 namespace Blockchain.Cli.Verbs;

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.Globalization;
 using Blockchain.Cli.Demo;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Cli.Verbs;
 

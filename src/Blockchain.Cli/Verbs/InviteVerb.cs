@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Blockchain.Bank.Store;
-using Blockchain.Client.AccountPage;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Cli.Verbs;
 

@@ -1,11 +1,11 @@
 using Blockchain.Bank.Store;
-using Blockchain.Client.AccountPage;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
-using Blockchain.Web;
-using Blockchain.Web.Lectures;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
+using Blockchain.Infrastructure.Text;
+using Blockchain.WebUi;
+using Blockchain.WebUi.Lectures;
 
 namespace Blockchain.Cli.Verbs;
 

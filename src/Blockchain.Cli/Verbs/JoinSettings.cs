@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Net;
 using Blockchain.Bank.Web;
-using Blockchain.Commands.Settings;
+using Blockchain.Hosting.Commands.Settings;
 
 namespace Blockchain.Cli.Verbs;
 

@@ -1,9 +1,9 @@
 using System.Net;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Lab.Exams;
 using Blockchain.Lab.Schedules;
-using Blockchain.Web.Export;
+using Blockchain.WebUi.Export;
 
 namespace Blockchain.Cli.Verbs;
 

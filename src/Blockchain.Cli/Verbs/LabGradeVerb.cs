@@ -1,12 +1,12 @@
 using System.Collections.Concurrent;
 using System.CommandLine;
 using System.Text;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
+using Blockchain.Bookkeeping.Lists;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Lab.Exams;
 using Blockchain.Lab.Programs;
 using Blockchain.Lab.Schedules;

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Blockchain.Commands;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands;
+using Blockchain.Infrastructure;
 using Blockchain.Lab.Programs;
 using Blockchain.Lab.Starters;
 

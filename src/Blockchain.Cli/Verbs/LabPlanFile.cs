@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Blockchain.Host.Csv;
+using Blockchain.Bookkeeping.Lists;
 using Blockchain.Lab.Exams;
 using Blockchain.Lab.Submissions;
 

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Blockchain.Commands.Settings;
+using Blockchain.Hosting.Commands.Settings;
 using Blockchain.Lab.Exams;
 using Blockchain.Lab.Schedules;
 using Blockchain.Simulator.Worlds;

@@ -1,7 +1,7 @@
 using System.CommandLine;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 using Blockchain.Lab.Exams;
 using Blockchain.Lab.Programs;
 using Blockchain.Lab.Schedules;

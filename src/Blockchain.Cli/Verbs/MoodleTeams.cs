@@ -1,4 +1,4 @@
-using Blockchain.Host.Csv;
+using Blockchain.Bookkeeping.Lists;
 using Blockchain.Lab.Exams;
 
 namespace Blockchain.Cli.Verbs;

@@ -1,6 +1,6 @@
 using Blockchain.Client.AccountPage;
 using Blockchain.Client.Files;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Cli.Verbs;
 

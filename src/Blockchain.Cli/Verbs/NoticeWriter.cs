@@ -1,5 +1,5 @@
 using System.Text;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Terminal;
 
 namespace Blockchain.Cli.Verbs;
 

@@ -1,10 +1,11 @@
 using System.CommandLine;
 using System.Text;
 using Blockchain.Cli.Ledgers;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Cli.Verbs;
 

@@ -1,14 +1,14 @@
 using System.CommandLine;
 using System.Text.Json;
+using Blockchain.Bookkeeping.Lists;
+using Blockchain.Bookkeeping.Statements;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Cli.Operations;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
-using Blockchain.Host.Csv;
-using Blockchain.Host.Statements;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Cli.Verbs;
 

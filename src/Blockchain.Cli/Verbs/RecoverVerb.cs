@@ -1,9 +1,9 @@
 using Blockchain.Cli.Demo;
 using Blockchain.Client;
 using Blockchain.Client.Files;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 using Command = System.CommandLine.Command;
 
 namespace Blockchain.Cli.Verbs;

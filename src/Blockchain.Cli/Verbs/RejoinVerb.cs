@@ -2,11 +2,11 @@ using System.CommandLine;
 using Blockchain.Cli.Demo;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Client;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
 using Blockchain.Core.Protocol;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Cli.Verbs;
 

@@ -1,8 +1,8 @@
 using System.CommandLine;
+using Blockchain.Bookkeeping.Statements;
 using Blockchain.Cli.Ledgers;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host.Statements;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
 
 namespace Blockchain.Cli.Verbs;
 

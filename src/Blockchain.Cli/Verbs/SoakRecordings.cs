@@ -1,9 +1,9 @@
 using System.Diagnostics.CodeAnalysis;
 using Blockchain.Cli.Demo;
 using Blockchain.Core.Tracing;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Simulator;
 using Blockchain.Simulator.Lessons;
 using Blockchain.Simulator.Recordings;

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Globalization;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
 using Blockchain.Core;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Core;
 using Blockchain.Open.Simulator;
 using Blockchain.Simulator.Lessons;

@@ -1,8 +1,8 @@
 using System.Text;
+using Blockchain.Bookkeeping.Statements;
 using Blockchain.Cli.Ledgers;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Statements;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Cli.Verbs;
 

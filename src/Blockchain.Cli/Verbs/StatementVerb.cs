@@ -1,10 +1,10 @@
 using System.CommandLine;
+using Blockchain.Bookkeeping.Statements;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Client.Application;
-using Blockchain.Commands;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
-using Blockchain.Host.Statements;
+using Blockchain.Hosting.Commands;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Cli.Verbs;
 

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using Blockchain.Bank.Store;
 using Blockchain.Client.Files;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Keys;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Cli.Verbs;
 

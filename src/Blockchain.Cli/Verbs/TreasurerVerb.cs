@@ -1,13 +1,13 @@
 using System.CommandLine;
 using System.Net;
 using Blockchain.Bank.Store;
+using Blockchain.Bank.Treasurer;
 using Blockchain.Cli.Ledgers;
-using Blockchain.Cli.Treasurer;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Web.Access;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Pages;
 
 namespace Blockchain.Cli.Verbs;
 

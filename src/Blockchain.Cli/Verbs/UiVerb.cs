@@ -3,14 +3,15 @@ using System.Net;
 using Blockchain.Bank.Web;
 using Blockchain.Cli.Demo;
 using Blockchain.Cli.Ledgers;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
-using Blockchain.Web;
-using Blockchain.Web.Export;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
+using Blockchain.WebUi;
+using Blockchain.WebUi.Export;
 
 namespace Blockchain.Cli.Verbs;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Blockchain.Bank.Web;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Cli.Verbs;
 

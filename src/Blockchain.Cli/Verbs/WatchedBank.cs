@@ -1,9 +1,9 @@
 using Blockchain.Cli.Ledgers;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
-using Blockchain.Web;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
+using Blockchain.WebUi;
 
 namespace Blockchain.Cli.Verbs;
 

@@ -1,7 +1,8 @@
 using System.CommandLine;
 using System.Net;
 using Blockchain.Bank.Web;
-using Blockchain.Commands.Settings;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Hosting.Http;
 
 namespace Blockchain.Cli.Verbs;
 

@@ -1,16 +1,17 @@
 using System.CommandLine;
 using System.Net;
-using Blockchain.Cli.Member;
 using Blockchain.Client.AccountPage;
 using Blockchain.Client.Files;
-using Blockchain.Client.Remote;
+using Blockchain.Client.Hosting.AccountPage;
+using Blockchain.Client.Hosting.Remote;
 using Blockchain.Client.Service;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
-using Blockchain.Web.Access;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Pages;
 
 namespace Blockchain.Cli.Verbs;
 

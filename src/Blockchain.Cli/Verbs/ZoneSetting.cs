@@ -1,7 +1,7 @@
 using System.CommandLine;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Statements;
+using Blockchain.Bookkeeping.Statements;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Cli.Verbs;
 

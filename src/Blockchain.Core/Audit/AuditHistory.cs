@@ -27,7 +27,7 @@ public sealed class AuditHistory
     public IEnumerable<(long Index, Block Block)> LastBlocks => _lastBlocks;
 
     /// <summary>The fault if the ledger ends inside a view change, which the bank never stores.</summary>
-    internal AuditFault? UnfinishedViewChange => _unfinishedAt == _ledger.Count
+    public AuditFault? UnfinishedViewChange => _unfinishedAt == _ledger.Count
         ? new AuditFault(_last.End, AuditFaultKind.UnfinishedRequest, "the last view change is incomplete")
         : null;
 
@@ -62,10 +62,10 @@ public sealed class AuditHistory
     }
 
     /// <summary>Whether a block is part of a view change whose VIEW is still to come.</summary>
-    internal static bool AwaitsView(Block block) => block is not (Block.View or Block.Payment);
+    public static bool AwaitsView(Block block) => block is not (Block.View or Block.Payment);
 
     /// <summary>The key that an account, or the bank, had at a block.</summary>
-    internal PublicKey KeyAt(int account, long index) => account == Limits.Bank
+    public PublicKey KeyAt(int account, long index) => account == Limits.Bank
         ? _ledger.BankKey
         : _keys.FindLast(each => each.Account == account && each.Index < index).Key;
 

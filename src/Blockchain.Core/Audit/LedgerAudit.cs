@@ -42,7 +42,7 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
     }
 
     /// <summary>Takes the next block, which has been decoded already and comes without a hash.</summary>
-    internal void Add(Block block)
+    public void Add(Block block)
     {
         Link(block.Canonical.Span);
         if (Fault is null)

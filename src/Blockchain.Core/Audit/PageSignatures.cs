@@ -5,11 +5,11 @@ namespace Blockchain.Core.Audit;
 
 /// <summary>A signature, with the bytes that it signs and the key that has probably made it.</summary>
 /// <param name="Digest">The hash of <paramref name="Bytes"/>.</param>
-internal sealed record SignedMessage(PublicKey Key, byte[] Bytes, Hash Digest, Signature Signature);
+public sealed record SignedMessage(PublicKey Key, byte[] Bytes, Hash Digest, Signature Signature);
 
 /// <summary>Lists the signatures of downloaded blocks, so that a host can verify them in a batch. It only predicts
 /// what settling them will check: whatever it misses or gets wrong is then checked one by one.</summary>
-internal static class PageSignatures
+public static class PageSignatures
 {
     /// <summary>The signatures of the page's whole requests and of the operator's orders.</summary>
     /// <param name="unsettled">The blocks between the ledger and the page.</param>

@@ -4,7 +4,7 @@ using System.Numerics;
 namespace Blockchain.Core.Bytes;
 
 /// <summary>CRC-32C (RFC 3720, appendix B.4).</summary>
-internal static class Crc32C
+public static class Crc32C
 {
     /// <param name="previous">The checksum of the bytes before these, to continue it.</param>
     public static uint Of(ReadOnlySpan<byte> bytes, uint previous = 0)

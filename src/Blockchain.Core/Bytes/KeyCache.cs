@@ -6,7 +6,7 @@ namespace Blockchain.Core.Bytes;
 /// recently used one. Not thread-safe.</summary>
 /// <remarks>A key is out of the cache while it is in use, so it is never disposed under its user. Simultaneous users
 /// import a copy each, and every copy counts toward the capacity.</remarks>
-internal class KeyCache(int capacity)
+public class KeyCache(int capacity)
 {
     /// <summary>Room for the accounts of the largest import, and for copies. OpenSSL needs about 6 kB for each.
     /// </summary>

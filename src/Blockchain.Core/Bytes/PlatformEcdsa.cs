@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 namespace Blockchain.Core.Bytes;
 
 /// <summary>Creates every ECDSA key. .NET has no implementation in a browser, so that host supplies one.</summary>
-internal static class PlatformEcdsa
+public static class PlatformEcdsa
 {
     /// <summary>Set once, before any key is used; null for the implementation in .NET.</summary>
     public static Func<ECDsa>? Substitute { get; set; }

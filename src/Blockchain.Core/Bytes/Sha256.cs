@@ -8,7 +8,7 @@ namespace Blockchain.Core.Bytes;
 /// SHA-256 (FIPS 180-4) of something short, such as a block. With OpenSSL's own functions, where they are found, it
 /// takes a third of the time: what the platform does around them takes longer than hashing 200 bytes.
 /// </summary>
-internal static unsafe class Sha256
+public static unsafe class Sha256
 {
     // The collector cannot run meanwhile, so it must not take longer than a microsecond or two.
     private const int LongestHere = 1_024;

@@ -20,7 +20,7 @@ public interface ISignatureScheme
 public sealed class EcdsaP256 : ISignatureScheme
 {
     /// <summary>The instance's only state, so a thread-safe cache makes it thread-safe.</summary>
-    internal KeyCache Keys { get; init; } = new(KeyCache.DefaultCapacity);
+    public KeyCache Keys { get; init; } = new(KeyCache.DefaultCapacity);
 
     /// <summary>Imports a key into the platform's cryptography.</summary>
     internal Func<ECParameters, ECDsa> Import { get; init; } = PlatformEcdsa.Create;

@@ -5,7 +5,7 @@ namespace Blockchain.Core.Bytes;
 /// <summary>Reads what <see cref="SnapshotWriter"/> wrote. It validates nothing, so the caller must know that the bytes
 /// are intact.</summary>
 /// <param name="fill">Fills a buffer with the next bytes, or throws.</param>
-internal sealed class SnapshotReader(Action<Span<byte>> fill)
+public sealed class SnapshotReader(Action<Span<byte>> fill)
 {
     public delegate T Decoder<T>(ref CanonicalReader reader);
 

@@ -4,7 +4,7 @@ namespace Blockchain.Core.Bytes;
 
 /// <summary>Writes values as they lie in memory, so that an array costs one copy even in an interpreter. Only the same
 /// build of the program can read them, with <see cref="SnapshotReader"/>.</summary>
-internal sealed class SnapshotWriter(Action<ReadOnlySpan<byte>> write)
+public sealed class SnapshotWriter(Action<ReadOnlySpan<byte>> write)
 {
     private readonly CanonicalWriter _encoded = new();
 

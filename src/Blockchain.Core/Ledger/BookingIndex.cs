@@ -39,7 +39,7 @@ public sealed class BookingIndex
         untilMs == long.MaxValue ? _accountOpenedMs.Count : _accountOpenedMs.FindLastIndex(time => time < untilMs) + 1;
 
     /// <summary>When an account was opened, if that was in an import with opening balances; otherwise null.</summary>
-    internal long? FindOpeningBalance(int account) =>
+    public long? FindOpeningBalance(int account) =>
         _accountOpenedMs[account - 1] is var time && _balancesImportedMs.BinarySearch(time) >= 0 ? time : null;
 
     /// <summary>The last display name that each account set before a time; empty if it removed its name.</summary>

@@ -2,7 +2,7 @@ namespace Blockchain.Core.Ledger;
 
 /// <summary>An idempotency key that a program made up for one call, because its caller gave none. It protects the
 /// retries of that call. The caller does not know it, so it names no bill: the next attempt has another key.</summary>
-internal static class CallKey
+public static class CallKey
 {
     // The Payments package stands alone, and has its own copy.
     private const string Prefix = "call:";

@@ -1,7 +1,7 @@
 namespace Blockchain.Core.Ledger;
 
 /// <summary>Limits how fast Lamport clocks advance, so that no member can exhaust their 63 bits.</summary>
-internal static class ClockRange
+public static class ClockRange
 {
     /// <summary>A ledger whose clock is higher cannot continue.</summary>
     public const long Max = long.MaxValue - Limits.ClockAhead;

@@ -3,7 +3,7 @@ using Blockchain.Core.Bytes;
 namespace Blockchain.Core.Ledger;
 
 /// <summary>One collector's unpaid collections from one payer, and what that payer has sent it meanwhile.</summary>
-internal sealed class CollectionHistory(int payer, int collector)
+public sealed class CollectionHistory(int payer, int collector)
 {
     private readonly SortedDictionary<long, FailedCollection> _failures = [];
     private readonly List<(TransferId Id, long Index, string Memo)> _transfers = [];
@@ -123,7 +123,7 @@ internal sealed class CollectionHistory(int payer, int collector)
 
 /// <summary>A payer's transfers to a collector after a collection failed.</summary>
 /// <param name="Latest">The block of the last one.</param>
-internal readonly record struct SentSince(decimal Total, long Latest)
+public readonly record struct SentSince(decimal Total, long Latest)
 {
     public string Sum => FormattableString.Invariant($"{Total:0.00}");
 

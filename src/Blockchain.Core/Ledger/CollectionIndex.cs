@@ -5,10 +5,10 @@ namespace Blockchain.Core.Ledger;
 /// <summary>An aborted collection whose idempotency key has not succeeded since.</summary>
 /// <param name="Transfer">The latest attempt.</param>
 /// <param name="Index">The block of the first attempt against this payer.</param>
-internal sealed record FailedCollection(Transfer Transfer, Outcome Outcome, long Index);
+public sealed record FailedCollection(Transfer Transfer, Outcome Outcome, long Index);
 
 /// <summary>What each collector has collected and failed to collect. No rule of the ledger depends on it.</summary>
-internal sealed class CollectionIndex
+public sealed class CollectionIndex
 {
     private readonly Dictionary<(int Collector, string Key), FailedCollection> _failed = [];
     private readonly Dictionary<(int Payer, int Collector), CollectionHistory> _histories = [];

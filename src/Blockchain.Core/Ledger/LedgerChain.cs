@@ -60,7 +60,7 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
     public LedgerFault Fault { get; private set; }
 
     /// <summary>If set, each new block is added to this list, for the trace.</summary>
-    internal List<InsertedBlock>? Inserts { get; set; }
+    public List<InsertedBlock>? Inserts { get; set; }
 
     /// <summary>Inserts a block at its sorted place and hashes what changed by it.</summary>
     /// <returns>False when it is there already, lies in the settled prefix, or there is no room.</returns>

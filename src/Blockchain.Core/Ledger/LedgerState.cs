@@ -91,10 +91,10 @@ public sealed class LedgerState
     public IReadOnlyList<Transfer> KeyedDeposits => _keyedDeposits.All;
 
     /// <summary>The other deposits, in chain order. Opening balances are not among them.</summary>
-    internal IReadOnlyList<Transfer> UnkeyedDeposits => _unkeyedDeposits;
+    public IReadOnlyList<Transfer> UnkeyedDeposits => _unkeyedDeposits;
 
     /// <summary>The successful withdrawals and corrections, in chain order, each with the bank's time.</summary>
-    internal IReadOnlyList<Transfer> Outflows => _outflows;
+    public IReadOnlyList<Transfer> Outflows => _outflows;
 
     /// <summary>Sum of all deposits and opening balances, less the corrections.</summary>
     public Money Deposits { get; private set; }
@@ -105,7 +105,7 @@ public sealed class LedgerState
     /// <summary>Finds blocks by booking time.</summary>
     public BookingIndex Bookings { get; } = new();
 
-    internal CollectionIndex Collections { get; } = new();
+    public CollectionIndex Collections { get; } = new();
 
     /// <summary>All accounts, by number.</summary>
     public IReadOnlyList<Account> Accounts => _accounts;
@@ -118,12 +118,12 @@ public sealed class LedgerState
 
     /// <summary>The latest block that opened an account or raised the format. A transfer that is entered now means the
     /// same in every ledger that holds it.</summary>
-    internal BlockRef Anchor { get; private set; }
+    public BlockRef Anchor { get; private set; }
 
     /// <summary>Whether the last view change included an operator's order.</summary>
     internal bool ViewHasOrders => _orderedView == Epoch;
 
-    internal bool Holds(BlockRef block) => block.Index < Count && HashAt(block.Index) == block.Hash;
+    public bool Holds(BlockRef block) => block.Index < Count && HashAt(block.Index) == block.Hash;
 
     /// <summary>Hash of one block.</summary>
     public Hash HashAt(long index) => _hashes[checked((int)index)];
@@ -140,7 +140,7 @@ public sealed class LedgerState
     public bool HasKey(PublicKey key) => _owners.ContainsKey(key);
 
     /// <summary>The account that has this key or once had it, or null.</summary>
-    internal Account? FindOwnerEver(PublicKey key) => Find(_owners.GetValueOrDefault(key));
+    public Account? FindOwnerEver(PublicKey key) => Find(_owners.GetValueOrDefault(key));
 
     /// <summary>Whether an account has this name; case does not count.</summary>
     public bool HasName(string name) => _names.ContainsKey(name);
@@ -180,7 +180,7 @@ public sealed class LedgerState
     public bool IsRecoverable(Account account) => IsRecoverableWithout(account, Limits.Bank);
 
     /// <summary>The same, once another account is closed.</summary>
-    internal bool IsRecoverableWithout(Account account, int closed) =>
+    public bool IsRecoverableWithout(Account account, int closed) =>
         account.Mandate.Guardians is { Threshold: > 0 } guardians
         && guardians.Members.Count(id => id != closed && !Find(id)!.IsClosed) >= guardians.Threshold;
 
@@ -262,7 +262,7 @@ public sealed class LedgerState
     }
 
     /// <summary>Writes everything that <see cref="Load"/> needs to continue without the blocks so far.</summary>
-    internal void Save(SnapshotWriter snapshot)
+    public void Save(SnapshotWriter snapshot)
     {
         snapshot.Value((FirstFormat, Format, Head, LastKey, Anchor, BankKey));
         snapshot.Value((Epoch, ViewIndex, ViewToken, _orderedView, _reinvitation, _missing));
@@ -283,7 +283,7 @@ public sealed class LedgerState
     }
 
     /// <summary>Fills a new state. Parts of it are decoded on first use, so even readers must not overlap.</summary>
-    internal void Load(SnapshotReader snapshot)
+    public void Load(SnapshotReader snapshot)
     {
         Invariant.Holds(Count == 0, "a snapshot is loaded into an empty state");
         (FirstFormat, Format, Head, LastKey, Anchor, BankKey) =

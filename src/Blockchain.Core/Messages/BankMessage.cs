@@ -51,7 +51,7 @@ public abstract record ToBank
     public sealed record Apply(SignedRequest Request) : ToBank
     {
         /// <summary>The request that must be applied first; null for none.</summary>
-        internal Token? Predecessor { get; init; }
+        public Token? Predecessor { get; init; }
     }
 
     /// <summary>"Pass this on": for a peer that cannot be reached directly.</summary>
@@ -83,7 +83,7 @@ public abstract record ToBank
     public sealed record LockState(long Id, bool IsHeld, int FirstInQueue, IReadOnlyList<int> WaitingFor) : Answer(Id)
     {
         /// <summary>The members that this client ignores.</summary>
-        internal IReadOnlyList<IgnoredPeer> Ignored { get; init; } = [];
+        public IReadOnlyList<IgnoredPeer> Ignored { get; init; } = [];
     }
 }
 
@@ -138,21 +138,21 @@ public abstract record FromBank
 
     /// <summary>Accepts a <see cref="ToBank.Join"/>.</summary>
     /// <param name="View">The first view that the follower may install.</param>
-    internal sealed record Admitted(long Incarnation, long Attempt, ViewInfo View) : FromBank;
+    public sealed record Admitted(long Incarnation, long Attempt, ViewInfo View) : FromBank;
 
     /// <summary>Refuses a <see cref="ToBank.Join"/>. A join over HTTP gives the reason.</summary>
-    internal sealed record Declined(long Incarnation, long Attempt) : FromBank;
+    public sealed record Declined(long Incarnation, long Attempt) : FromBank;
 
     /// <summary>The follower is waiting for a round.</summary>
     /// <param name="Ahead">The number of followers before it in the line.</param>
     /// <param name="Slow">The members that are holding up the current round.</param>
-    internal sealed record InLine(int Ahead, IReadOnlyList<int> Slow) : FromBank;
+    public sealed record InLine(int Ahead, IReadOnlyList<int> Slow) : FromBank;
 
     /// <summary>The members of a view that pipeline their requests. It precedes that view.</summary>
-    internal sealed record Round(int Epoch, IReadOnlyList<int> Pipelining) : FromBank;
+    public sealed record Round(int Epoch, IReadOnlyList<int> Pipelining) : FromBank;
 
     /// <summary>Durable blocks that the client would otherwise have to fetch.</summary>
-    internal sealed record NewBlocks(long From, IReadOnlyList<Block> Blocks) : FromBank;
+    public sealed record NewBlocks(long From, IReadOnlyList<Block> Blocks) : FromBank;
 
     /// <summary>A question that the client's host answers without changing any protocol state.</summary>
     public abstract record Query(long Id) : FromBank;
@@ -197,13 +197,13 @@ public sealed record JoinRequest(
     public bool Follows { get; init; }
 
     /// <summary>Whether the client is a follower that pipelines, and leaves the view when its round ends.</summary>
-    internal bool Pipelines { get; init; }
+    public bool Pipelines { get; init; }
 
     /// <summary>The key changes that led to this key, oldest first.</summary>
-    internal IReadOnlyList<KeyHandover> KeyHandovers { get; init; } = [];
+    public IReadOnlyList<KeyHandover> KeyHandovers { get; init; } = [];
 
     /// <summary>Set by the bank's host for a client that may supply missing blocks, but not open an account.</summary>
-    internal bool IsUninvited { get; init; }
+    public bool IsUninvited { get; init; }
 
     /// <summary>Whether it was made later than another of the same client.</summary>
     public bool IsLaterThan(long incarnation, long attempt) =>

@@ -6,7 +6,7 @@ namespace Blockchain.Core.Messages;
 /// <summary>A signed key change. Its client keeps it and sends it with every join, because a restored bank may have
 /// lost it, and the old private key is gone by then.</summary>
 /// <param name="From">The key that signed it.</param>
-internal sealed record KeyHandover(PublicKey From, NewKey To)
+public sealed record KeyHandover(PublicKey From, NewKey To)
 {
     /// <summary>The latest handovers of a join that are validly signed and lead to its key, oldest first.</summary>
     public static IReadOnlyList<KeyHandover> Verified(JoinRequest request, Hash ledger, ISignatureScheme signatures)

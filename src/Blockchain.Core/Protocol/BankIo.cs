@@ -1,6 +1,7 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol.Bank;
 
 namespace Blockchain.Core.Protocol;
 
@@ -76,13 +77,13 @@ public abstract record BankInput
     /// <summary>Records deposits in one view change, under the same conditions as <see cref="Book"/>. It stops before
     /// the first that the ledger refuses or that repeats an id or key, and at <see cref="Limits.ViewChanges"/>.
     /// </summary>
-    internal sealed record BookDeposits(IReadOnlyList<OperatorOrder.Deposit> Deposits) : BankInput;
+    public sealed record BookDeposits(IReadOnlyList<OperatorOrder.Deposit> Deposits) : BankInput;
 
     /// <summary>A stopped client has shown where its chain leaves the ledger. The host has checked that its blocks lead
     /// from the ledger's to the checkpoint.</summary>
     /// <param name="From">The index of the first block that differs from the ledger's.</param>
     /// <param name="Hashes">The hashes of the blocks from there to the checkpoint.</param>
-    internal sealed record ForkReported(string Holder, Checkpoint Checkpoint, long From, IReadOnlyList<Hash> Hashes)
+    public sealed record ForkReported(string Holder, Checkpoint Checkpoint, long From, IReadOnlyList<Hash> Hashes)
         : BankInput
     {
         public bool Contains(BlockRef block) =>
@@ -172,7 +173,7 @@ public abstract record BankEvent
     public sealed record Restored(int Client, long From, long Count) : BankEvent;
 
     /// <summary>Recovery has refused a client's blocks from this index on, and stored none of them.</summary>
-    internal sealed record BlocksRefused(int Client, long Index, string Reason) : BankEvent;
+    public sealed record BlocksRefused(int Client, long Index, string Reason) : BankEvent;
 
     /// <summary>A client holds a checkpoint of this bank that contradicts its ledger. Writes stop until the operator
     /// resolves the fork.</summary>

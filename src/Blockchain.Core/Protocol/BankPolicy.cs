@@ -41,14 +41,14 @@ public sealed record BankPolicy(Money Deposit)
 
     /// <summary>Proof that the ledger lacks blocks, at most one per holder. The bank appends nothing of its own until
     /// it has recovered them or the operator gives them up.</summary>
-    internal IReadOnlyList<HeldCheckpoint> Missing { get; init; } = [];
+    public IReadOnlyList<HeldCheckpoint> Missing { get; init; } = [];
 
     /// <summary>The cause of the ALARM; null if there is none.</summary>
-    internal HeldCheckpoint? Fork { get; init; }
+    public HeldCheckpoint? Fork { get; init; }
 
     /// <summary>Blocks of the histories that the operator has rejected. A chain with one of them raises no ALARM.
     /// </summary>
-    internal IReadOnlyList<BlockRef> Abandoned { get; init; } = [];
+    public IReadOnlyList<BlockRef> Abandoned { get; init; } = [];
 
     /// <summary>What the next new account gets. The default is play money, which real books must not have.</summary>
     public Money OpeningBalance(LedgerState ledger) =>
@@ -62,7 +62,7 @@ public sealed record BankPolicy(Money Deposit)
     public bool BarsClaim(Account account) => account.IsManaged && IsSuspended(account);
 
     /// <summary>A restore can suspend a name that the backup lacks.</summary>
-    internal bool IsSuspendedName(string name) => Suspended.Contains(name, StringComparer.OrdinalIgnoreCase);
+    public bool IsSuspendedName(string name) => Suspended.Contains(name, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Whether an account's access is revoked.</summary>
     public bool IsRevoked(Account account) => account.IsClosed && Revoked.Contains(account.Name);
@@ -77,11 +77,11 @@ public sealed record BankPolicy(Money Deposit)
         WithRestore(isAwaiting: true) with { Hold = new RestoreHold(backupMs, []), IsRetired = false };
 
     /// <summary>The operator stops waiting for everyone.</summary>
-    internal BankPolicy WithAllReleased() => WithRestore(isAwaiting: false) with { Missing = [] };
+    public BankPolicy WithAllReleased() => WithRestore(isAwaiting: false) with { Missing = [] };
 
     /// <summary>The operator stops waiting for one client.</summary>
     /// <param name="account">Null if the ledger has no account with that name.</param>
-    internal BankPolicy WithReleased(string name, int? account) => this with
+    public BankPolicy WithReleased(string name, int? account) => this with
     {
         Missing = [.. Missing.Where(each => !each.Holder.Equals(name, StringComparison.OrdinalIgnoreCase))],
         ReleasedAccounts =
@@ -89,7 +89,7 @@ public sealed record BankPolicy(Money Deposit)
     };
 
     /// <summary>The operator keeps the bank's history, which ends the ALARM.</summary>
-    internal BankPolicy WithForkResolved() => Fork is null ? this : WithAbandoned(Fork) with { Fork = null };
+    public BankPolicy WithForkResolved() => Fork is null ? this : WithAbandoned(Fork) with { Fork = null };
 
     internal BankPolicy WithAbandoned(HeldCheckpoint history) =>
         this with { Abandoned = [.. Abandoned.Union([history.Block, history.Divergence ?? history.Block])] };

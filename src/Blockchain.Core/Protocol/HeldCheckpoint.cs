@@ -5,7 +5,7 @@ namespace Blockchain.Core.Protocol;
 /// <summary>A checkpoint that the bank signed and a client presented, for a block that the ledger does not have.
 /// </summary>
 /// <param name="Holder">The client's name. The ledger may have no such account.</param>
-internal sealed record HeldCheckpoint(string Holder, Checkpoint Checkpoint)
+public sealed record HeldCheckpoint(string Holder, Checkpoint Checkpoint)
 {
     public BlockRef Block => new(Checkpoint.Index, Checkpoint.Hash);
 

@@ -1,7 +1,7 @@
 namespace Blockchain.Core.Protocol;
 
 /// <summary>Whether a stored transfer is sent by itself, and if not, why.</summary>
-internal enum HoldState
+public enum HoldState
 {
     /// <summary>It is sent, or this client does not have it.</summary>
     None,

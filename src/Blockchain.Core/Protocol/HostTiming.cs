@@ -1,7 +1,7 @@
 namespace Blockchain.Core.Protocol;
 
 /// <summary>The timers of the real hosts, which the speed simulators share.</summary>
-internal static class HostTiming
+public static class HostTiming
 {
     public const int BankTickMs = 50;
 

@@ -4,7 +4,7 @@ namespace Blockchain.Core.Protocol;
 /// The phrases in a view's cause that a client recognizes. Each follows a client's name. They are sent as text and
 /// read by every release, so they are part of the wire format and must not be reworded.
 /// </summary>
-internal static class ViewCauses
+public static class ViewCauses
 {
     /// <summary>Separates the causes of one view.</summary>
     public const string Separator = "; ";

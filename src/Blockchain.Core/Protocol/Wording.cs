@@ -16,7 +16,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     /// <summary>Calls every client by the name that it has in a ledger.</summary>
     public static Wording With(LedgerState ledger) => new(id => ledger.Find(id)?.Name);
 
-    internal static string HeldAdvice(HoldState state) => state == HoldState.PaidElsewhere
+    public static string HeldAdvice(HoldState state) => state == HoldState.PaidElsewhere
         ? "is held for review, because it may have been paid from another device. Check the account's history, and "
             + "then send it or cancel it."
         : "is held and will not be sent: it was entered on an earlier history. Cancel it, and enter it again if it is "
@@ -109,7 +109,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     };
 
     /// <summary>What a follower in line is waiting for.</summary>
-    internal string Of(FromBank.InLine line) =>
+    public string Of(FromBank.InLine line) =>
         "waiting for a turn, " + (line.Ahead == 0 ? "next in line" : $"behind {Count(line.Ahead, "other")} in line")
         + (line.Slow is [] ? "" : $"; the current round is waiting for {string.Join(", ", line.Slow.Select(Account))}");
 
@@ -262,7 +262,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
 
     private string Deposit(int account, Money amount) => $"{Client(account)} receives a deposit of {amount}";
 
-    internal string Of(IReadOnlyList<Transfer> transfers) =>
+    public string Of(IReadOnlyList<Transfer> transfers) =>
         transfers.Count == 1 ? Of(transfers[0]) : Count(transfers.Count, "transfer");
 
     // A request has thousands of transfers at most, and a line is for people.

@@ -1,6 +1,7 @@
 using Blockchain.Core.Exclusion;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Core.Tracing;
 

@@ -1,4 +1,4 @@
-using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Core.Tracing;
 

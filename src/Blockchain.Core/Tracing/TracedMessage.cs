@@ -30,7 +30,7 @@ public sealed record TracedMessage(string Name, int From, int To, Token Token)
     public bool IsLost { get; init; }
 
     /// <summary>Whether it is an APPLY from a client that has not entered the critical section.</summary>
-    internal bool IsSentAhead { get; init; }
+    public bool IsSentAhead { get; init; }
 
     /// <summary>Why the bank refused; null for all but REFUSED.</summary>
     public Refusal? Reason { get; init; }

@@ -52,10 +52,10 @@ public sealed class ClassDownload : IDisposable
     public IReadOnlyList<string> Skipped => _roster.Skipped;
 
     /// <summary>The names of all submissions, including those that a plan skips.</summary>
-    internal IReadOnlyList<string> Labels => [.. _roster.Students.Select(one => one.Label)];
+    public IReadOnlyList<string> Labels => [.. _roster.Students.Select(one => one.Label)];
 
     /// <summary>The names of the submissions that a plan skips.</summary>
-    internal IReadOnlyList<string> SkippedByPlan => [.. Labels.Except(_students.Select(one => one.Label))];
+    public IReadOnlyList<string> SkippedByPlan => [.. Labels.Except(_students.Select(one => one.Label))];
 
     /// <summary>Prepares one student's submission, whose files exist until <paramref name="use"/> returns. Several
     /// threads may call this at once.</summary>
@@ -83,7 +83,7 @@ public sealed class ClassDownload : IDisposable
     public void Dispose() => _archive?.Dispose();
 
     /// <summary>Applies a plan, which has a row for each of <see cref="Labels"/>.</summary>
-    internal void Follow(IReadOnlyDictionary<string, PlanRow> plan) => _students =
+    public void Follow(IReadOnlyDictionary<string, PlanRow> plan) => _students =
     [
         .. from one in _roster.Students
            let row = plan[one.Label]

@@ -36,7 +36,7 @@ public sealed class Gradebook : IDisposable
     ]);
 
     /// <summary>Writes a row without points, which a spreadsheet or an import cannot take for a 0.</summary>
-    internal void AddUngraded(Submission submission) => _csv.WriteRow(
+    public void AddUngraded(Submission submission) => _csv.WriteRow(
     [
         submission.Name,
         .. _levels.Select(_ => string.Empty),

@@ -10,12 +10,12 @@ public static class Reasons
         .Select(same => $"{string.Join(", ", same)} {same.Key}");
 
     /// <summary>One text for each level that passed although a property could not be checked.</summary>
-    internal static IEnumerable<string> Unchecked(IEnumerable<Verdict> verdicts) => verdicts
+    public static IEnumerable<string> Unchecked(IEnumerable<Verdict> verdicts) => verdicts
         .Where(verdict => verdict.Unchecked is not null)
         .Select(verdict => $"{verdict.Level.Name} passed, but {verdict.Unchecked}.");
 
     /// <summary>Why a submission has no grade; null if it can have one.</summary>
-    internal static string? NotGraded(Submission submission) =>
+    public static string? NotGraded(Submission submission) =>
         submission.Obstacle is { } obstacle ? $"NOT GRADED: {obstacle}." : null;
 
     // In an explanation, an empty line precedes the schedule.

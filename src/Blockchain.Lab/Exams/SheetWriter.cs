@@ -3,7 +3,7 @@ using CsvHelper;
 namespace Blockchain.Lab.Exams;
 
 /// <summary>Writes CSV rows for a spreadsheet, and takes ownership of the writer.</summary>
-internal sealed class SheetWriter(TextWriter writer) : IDisposable
+public sealed class SheetWriter(TextWriter writer) : IDisposable
 {
     // Students control names and error text, which a spreadsheet must not evaluate.
     private readonly CsvWriter _csv = CsvWriter.Create(writer, new CsvWriterOptions

@@ -16,7 +16,7 @@ public sealed record Submission(string Name, string Folder)
     public string Id { get; init; } = string.Empty;
 
     /// <summary>Whether a plan has replaced the ID in the download.</summary>
-    internal bool IsIdCorrected { get; init; }
+    public bool IsIdCorrected { get; init; }
 
     /// <summary>The path of the main file within the submission; empty if none was detected.</summary>
     public string MainFile { get; init; } = string.Empty;
@@ -37,16 +37,16 @@ public sealed record Submission(string Name, string Folder)
     public IEnumerable<string> NoteLines => Notes.Select(note => $"Note: {note}");
 
     /// <summary>Why this machine cannot grade it, if it cannot. Unlike a problem, this earns no grade at all.</summary>
-    internal string? Obstacle { get; init; }
+    public string? Obstacle { get; init; }
 
     /// <summary>Whether it runs in the download's own folder instead of a temporary copy.</summary>
-    internal bool RunsInPlace { get; init; }
+    public bool RunsInPlace { get; init; }
 
     /// <summary>The teacher's commands that apply to it.</summary>
-    internal TeacherCommands Given { get; init; } = TeacherCommands.None;
+    public TeacherCommands Given { get; init; } = TeacherCommands.None;
 
     /// <summary>What grading would run, or why it would run nothing.</summary>
-    internal string Summary => Characters.Plain(this switch
+    public string Summary => Characters.Plain(this switch
     {
         { Obstacle: not null } => "NOT GRADED",
         { Problem: not null } => $"ERROR: {Problem}",
@@ -89,7 +89,7 @@ public sealed record Submission(string Name, string Folder)
     }
 
     /// <summary>Adapts a detected command to a machine, and checks that the machine has the tools.</summary>
-    internal Submission On(Toolchain tools)
+    public Submission On(Toolchain tools)
     {
         string run = MainFile.Length > 0 ? tools.Localize(Run) : Run;
         return this with { Run = run, Obstacle = Obstacle ?? tools.Problem(Build, run) };

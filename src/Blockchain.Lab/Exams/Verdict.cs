@@ -46,7 +46,7 @@ public sealed record Verdict(Level Level, string Summary)
     public SavedSchedule? Replay => Schedule is null ? null : SavedSchedule.Of(Schedule);
 
     /// <summary>The explanation without its schedule; null if it has no schedule.</summary>
-    internal string? Cause { get; init; }
+    public string? Cause { get; init; }
 
     /// <summary>Says which selected property could not be checked in a pass, and why.</summary>
     internal string? Unchecked { get; init; }

@@ -5,7 +5,7 @@ namespace Blockchain.Lab.Programs;
 /// <summary>The interpreters and compilers of a machine. Each check runs at most once.</summary>
 /// <param name="exists">Whether a program is installed.</param>
 /// <param name="succeeds">Runs a command and tells whether it exited with code 0.</param>
-internal sealed class Toolchain(bool isWindows, Func<string, bool> exists, Func<string, bool> succeeds)
+public sealed class Toolchain(bool isWindows, Func<string, bool> exists, Func<string, bool> succeeds)
 {
     /// <summary>How the starter template and the detected commands call Python.</summary>
     private const string DefaultPython = "python3";

@@ -28,7 +28,7 @@ public sealed partial record Starter(string Language, string Build, string Run)
     public void Write(string folder) => Write(folder, Run);
 
     /// <summary>Writes the files, with this machine's command in the README. The workflow runs on Linux.</summary>
-    internal void Write(string folder, string localRun)
+    public void Write(string folder, string localRun)
     {
         string build = Build.Length == 0 ? string.Empty : $"$1{Build}\n";
         (string Path, string Text)[] files =

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Blockchain.Lab.Submissions;
 
 /// <summary>What a file's name says about it.</summary>
-internal static partial class FileKinds
+public static partial class FileKinds
 {
     private static readonly string[] Documents =
     [

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Blockchain.Lab.Submissions;
 
 /// <summary>The commands that a teacher gave; null for those to detect.</summary>
-internal sealed partial record TeacherCommands(string? Run, string? Build)
+public sealed partial record TeacherCommands(string? Run, string? Build)
 {
     /// <summary>Both commands are detected.</summary>
     public static TeacherCommands None { get; } = new(null, null);

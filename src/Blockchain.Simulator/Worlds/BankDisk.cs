@@ -5,7 +5,7 @@ namespace Blockchain.Simulator.Worlds;
 
 /// <summary>The bank's database: a commit happens whole or not at all. A crash of the process loses none, a loss of
 /// power only those since the last flush that did not lie.</summary>
-internal sealed class BankDisk
+public sealed class BankDisk
 {
     private readonly List<Block> _blocks = [];
     private readonly List<int> _commits = [];

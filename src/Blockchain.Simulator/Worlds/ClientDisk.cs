@@ -9,7 +9,7 @@ namespace Blockchain.Simulator.Worlds;
 /// was flushed; a crash may lose any of the rest. Each crash is one of the machine, so what a flush was told to keep is
 /// lost as well when the flush lied.
 /// </summary>
-internal sealed class ClientDisk
+public sealed class ClientDisk
 {
     private readonly List<Block> _chain = [];
     private readonly List<IntentRecord> _intents = [];

@@ -6,7 +6,7 @@ namespace Blockchain.Simulator.Worlds;
 
 /// <summary>A client's downloads of blocks and of their checkpoints. A run's ledger is short, so some clients get
 /// short pages from the bank, as over a connection that is cut.</summary>
-internal sealed class ClientDownloads(World world, SimulatedClient host)
+public sealed class ClientDownloads(World world, SimulatedClient host)
 {
     /// <summary>The length of the bank's pages; null leaves it to the faults of the run.</summary>
     public int? PageBlocks { get; set; }

@@ -9,7 +9,7 @@ namespace Blockchain.Simulator.Worlds;
 /// A client's connections and calls. Of two peers the one with the higher number dials; a client dials its bank as soon
 /// as it knows its own number.
 /// </summary>
-internal sealed class ClientLinks(World world, SimulatedClient host)
+public sealed class ClientLinks(World world, SimulatedClient host)
 {
     private readonly Dictionary<int, Connection> _peers = [];
     private readonly HashSet<int> _dialling = [];

@@ -2,12 +2,13 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>What holds under a <see cref="DishonestBank"/>: a client may stall or raise an alarm, but all that it
 /// tells its user is true of a valid ledger.</summary>
-internal sealed class DeceptionCheck(World world)
+public sealed class DeceptionCheck(World world)
 {
     private readonly long _beginMs = world.Schedule.Now;
     private readonly HashSet<TransferId> _reported = [];

@@ -3,12 +3,13 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>An epilogue in which the bank, with its key, falsifies some kinds of answer, and may show one client
 /// another history. Users go on paying, new ones join, and they restart a client that has stopped.</summary>
-internal sealed class DishonestBank(World world, ulong seed)
+public sealed class DishonestBank(World world, ulong seed)
 {
     public const int DurationMs = 12_000;
 

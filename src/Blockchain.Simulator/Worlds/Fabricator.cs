@@ -6,7 +6,7 @@ namespace Blockchain.Simulator.Worlds;
 
 /// <summary>The dishonest member's lies that carry valid signatures: invented requests and blocks, and the checkpoints
 /// that the bank signs at any index for receipts.</summary>
-internal sealed class Fabricator(World world, SimulatedClient host)
+public sealed class Fabricator(World world, SimulatedClient host)
 {
     private const int RecentBlocks = 12;
 

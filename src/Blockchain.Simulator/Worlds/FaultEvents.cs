@@ -3,7 +3,7 @@ namespace Blockchain.Simulator.Worlds;
 
 /// <summary>Lets those faults happen that are events: one after the other, at times that the seed gives.</summary>
 /// <param name="gapMs">The least and the most time between two.</param>
-internal sealed class FaultEvents(FaultPlan plan, Prng random, Schedule schedule, (int Min, int Max) gapMs)
+public sealed class FaultEvents(FaultPlan plan, Prng random, Schedule schedule, (int Min, int Max) gapMs)
 {
     private readonly List<Action> _faults = [];
 

@@ -5,7 +5,7 @@ namespace Blockchain.Simulator.Worlds;
 /// occurs, the mild ones too: a world in which everything fails at once hides what only a long quiet stretch brings
 /// out.
 /// </summary>
-internal sealed class FaultPlan
+public sealed class FaultPlan
 {
     private readonly Fault _faults;
 

@@ -1,6 +1,8 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Simulator.Worlds;
 

@@ -1,6 +1,7 @@
 using Blockchain.Core;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Simulator.Worlds;
 

@@ -3,7 +3,7 @@ using Blockchain.Core;
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>Which clients of a world are followers, and how they behave.</summary>
-internal sealed class FollowerPlan
+public sealed class FollowerPlan
 {
     private readonly ulong _follows;
     private readonly ulong _onlyReads;

@@ -5,7 +5,7 @@ namespace Blockchain.Simulator.Worlds;
 
 /// <summary>Every block that was ever durable. The current history is the one that the bank wrote last; it keeps the
 /// blocks that a rollback took until the bank writes others in their place.</summary>
-internal sealed class Histories
+public sealed class Histories
 {
     private readonly List<(Block Block, Hash Hash)> _current = [];
     private readonly Dictionary<Hash, Hash> _parents = [];

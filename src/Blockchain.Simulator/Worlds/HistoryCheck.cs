@@ -4,7 +4,7 @@ namespace Blockchain.Simulator.Worlds;
 
 /// <summary>One transfer, from the user's request to the outcome the user saw.</summary>
 /// <param name="invoked">When.</param>
-internal sealed class TransferOperation(SimulatedClient client, int to, Money amount, long invoked)
+public sealed class TransferOperation(SimulatedClient client, int to, Money amount, long invoked)
 {
     /// <summary>Who asked.</summary>
     public SimulatedClient Client { get; } = client;
@@ -55,7 +55,7 @@ internal sealed class TransferOperation(SimulatedClient client, int to, Money am
 /// <summary>One balance that a user saw.</summary>
 /// <param name="Invoked">When it was asked for.</param>
 /// <param name="Returned">When it was seen.</param>
-internal readonly record struct ReadOperation(long Invoked, long Returned, long Blocks);
+public readonly record struct ReadOperation(long Invoked, long Returned, long Blocks);
 
 /// <summary>
 /// Linearizability with a witness (Herlihy and Wing 1990): the ledger's index is the order, so it is enough that no

@@ -1,6 +1,6 @@
 using Blockchain.Core;
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Bank;
 
 namespace Blockchain.Simulator.Worlds;
 

@@ -3,6 +3,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Simulator.Worlds;
 
@@ -10,7 +11,7 @@ namespace Blockchain.Simulator.Worlds;
 /// A member that does not keep to the protocol. It runs the ordinary process and twists some of what comes out, and now
 /// and then makes something up. It cannot sign for others; everything else is allowed.
 /// </summary>
-internal sealed class Liar(World world, SimulatedClient host)
+public sealed class Liar(World world, SimulatedClient host)
 {
     private const int Remembered = 64;
     private readonly List<Frame> _frames = [];

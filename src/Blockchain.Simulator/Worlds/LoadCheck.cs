@@ -1,5 +1,5 @@
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Bank;
 
 namespace Blockchain.Simulator.Worlds;
 

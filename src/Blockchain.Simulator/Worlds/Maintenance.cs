@@ -2,12 +2,13 @@ using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Bank;
 
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>What members do by the manual while faults continue. They know only what their own machine holds and what
 /// the bank answers.</summary>
-internal sealed class Maintenance(World world)
+public sealed class Maintenance(World world)
 {
     private Prng Random => world.Random;
 

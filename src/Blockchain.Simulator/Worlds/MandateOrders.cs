@@ -7,7 +7,7 @@ namespace Blockchain.Simulator.Worlds;
 
 /// <summary>Draws what owners, collectors and guardians submit in format 4. Each looks at its own copy of the ledger,
 /// which may be behind, and sometimes makes a mistake.</summary>
-internal sealed class MandateOrders(World world, IReadOnlyList<OperatorOrder.Deposit> deposits, Func<Money> amount)
+public sealed class MandateOrders(World world, IReadOnlyList<OperatorOrder.Deposit> deposits, Func<Money> amount)
 {
     private Prng Random => world.Random;
 

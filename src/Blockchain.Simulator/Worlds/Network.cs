@@ -5,7 +5,7 @@ namespace Blockchain.Simulator.Worlds;
 /// The wires. Places on it are numbered: 0 is the bank, the rest are clients. A connection delivers in order unless the
 /// world reorders; it dies on both sides at their own times; calls are answered, refused or time out.
 /// </summary>
-internal sealed class Network(Schedule schedule, Prng random, FaultPlan plan, Coverage coverage)
+public sealed class Network(Schedule schedule, Prng random, FaultPlan plan, Coverage coverage)
 {
     private const int CallTimeoutMs = 1_500;
     private const int SlowCallTimeoutMs = 15_000;
@@ -192,7 +192,7 @@ internal sealed class Network(Schedule schedule, Prng random, FaultPlan plan, Co
 }
 
 /// <summary>One connection between two places, from its making to its end.</summary>
-internal sealed class Connection(int a, int b)
+public sealed class Connection(int a, int b)
 {
     private bool _upAtA;
     private bool _upAtB;

@@ -1,12 +1,13 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Bank;
 
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>The bank's operator, who sees only what <c>admin status</c> shows. They suspend and revoke accounts,
 /// close admission, confirm the date, finalize periods, release a restore that takes too long, and resolve forks.
 /// </summary>
-internal sealed class Operator(World world)
+public sealed class Operator(World world)
 {
     private const int PollMs = 500;
     private const int StalledMs = 25_000;

@@ -1,12 +1,12 @@
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>A user who makes payments one after another. As in the real host, a member's payment is submitted only
 /// once it has installed a view.</summary>
 /// <param name="gapMs">The pause after each payment.</param>
-internal sealed class Payer(World world, SimulatedClient client, int gapMs)
+public sealed class Payer(World world, SimulatedClient client, int gapMs)
 {
     private const int PollMs = 10;
 

@@ -6,7 +6,7 @@ namespace Blockchain.Simulator.Worlds;
 /// xoshiro256** (Blackman and Vigna 2018), seeded through splitmix64. Its own, because the sequence of
 /// <see cref="Random"/> may change with the platform, and a seed must mean the same world everywhere and for ever.
 /// </summary>
-internal sealed class Prng
+public sealed class Prng
 {
     private ulong _a;
     private ulong _b;

@@ -2,13 +2,15 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>What the lost-blocks rule guarantees after a rollback. The bank may write over a lost block only if it has
 /// seen no proof of it, and no client that it had to hear holds it. The guarantee is then detection: users rejoin only
 /// after an alarm, and <see cref="FinalCheck"/> requires every chain to equal the bank's.</summary>
-internal sealed class RecoveryCheck(World world, Histories history)
+public sealed class RecoveryCheck(World world, Histories history)
 {
     // A call that a fault disturbed before the bank started may still be waiting for its timeout.
     private const int CallTimeoutMs = 1_500;

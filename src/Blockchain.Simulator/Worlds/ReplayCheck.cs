@@ -8,7 +8,7 @@ namespace Blockchain.Simulator.Worlds;
 /// An accountant who shares no code with <see cref="LedgerState"/>: replays blocks one by one and finds what must never
 /// be in a ledger. Order, views, money, ids, outcomes and hashes.
 /// </summary>
-internal sealed class ReplayCheck
+public sealed class ReplayCheck
 {
     private readonly MoneyCheck _money = new();
     private readonly HashSet<UInt128> _ids = [];

@@ -1,7 +1,7 @@
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>Virtual time: what is to happen, by time and then by the order in which it was asked for.</summary>
-internal sealed class Schedule
+public sealed class Schedule
 {
     private readonly PriorityQueue<Action, (long Time, long Order)> _queue = new();
     private long _order;

@@ -66,7 +66,7 @@ public sealed record Script
     public int? StopMs { get; init; }
 
     /// <summary>Who does what when.</summary>
-    internal IReadOnlyList<ScriptedAct> Acts { get; init; } = [];
+    public IReadOnlyList<ScriptedAct> Acts { get; init; } = [];
 
     /// <summary>Messages that do not take the usual time.</summary>
     internal IReadOnlyList<ScriptedMessage> Messages { get; init; } = [];
@@ -79,10 +79,10 @@ public sealed record Script
 
 /// <summary>What somebody does in a scripted world.</summary>
 /// <param name="Who">The client, 0 for the bank.</param>
-internal sealed record ScriptedAct(int AtMs, int Who, Deed Deed);
+public sealed record ScriptedAct(int AtMs, int Who, Deed Deed);
 
 /// <summary>What can be done. Closed.</summary>
-internal abstract record Deed
+public abstract record Deed
 {
     private Deed()
     {

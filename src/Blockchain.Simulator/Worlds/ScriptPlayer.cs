@@ -6,7 +6,7 @@ namespace Blockchain.Simulator.Worlds;
 
 /// <summary>Lets a world do what its script says. Before the script begins the clients join, one after the other, so
 /// that client 1 is the first.</summary>
-internal sealed class ScriptPlayer(World world, Script script)
+public sealed class ScriptPlayer(World world, Script script)
 {
     private const int JoinEveryMs = 300;
     private const int QuietMs = 1_000;

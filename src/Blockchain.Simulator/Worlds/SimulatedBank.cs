@@ -3,13 +3,14 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Bank;
 
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>What the bank server is to a <see cref="BankProcess"/>, on simulated wires, disk and clock.</summary>
 /// <param name="disk">Its database, which another bank can take over.</param>
 /// <param name="front">The bank whose second face this is; null for a bank.</param>
-internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? front = null)
+public sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? front = null)
 {
     private const int TickMs = 50;
     private const int StoreLeaseMs = 1_500;

@@ -3,6 +3,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Simulator.Worlds;
 
@@ -10,7 +11,7 @@ namespace Blockchain.Simulator.Worlds;
 /// What the client service is to a <see cref="ClientProcess"/>, on simulated wires, disk and clock: it carries out the
 /// outputs of one step, and everything comes back as a later input.
 /// </summary>
-internal sealed class SimulatedClient
+public sealed class SimulatedClient
 {
     private const int TickMs = 50;
     private const int LeavingMs = 2_000;

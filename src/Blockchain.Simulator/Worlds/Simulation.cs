@@ -83,7 +83,7 @@ public static class Simulation
     }
 
     /// <summary>Keeps the last lines.</summary>
-    internal static void Remember(Queue<string> last, string line)
+    public static void Remember(Queue<string> last, string line)
     {
         last.Enqueue(line);
         if (last.Count > LastEvents + 1)

@@ -7,7 +7,7 @@ namespace Blockchain.Simulator.Worlds;
 
 /// <summary>Accounts that come to a new machine: imported ones that are claimed, and those that guardians recover. The
 /// new client starts with an empty disk once the ledger has its key.</summary>
-internal sealed class Succession(World world)
+public sealed class Succession(World world)
 {
     private const int PollMs = 200;
     private const int MaxRecoveries = 3;

@@ -5,7 +5,7 @@ using Blockchain.Core.Protocol;
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>Is told everything that happens in a world.</summary>
-internal interface ITrace
+public interface ITrace
 {
     /// <summary>The world is about to begin.</summary>
     void Begin(World world, ulong seed);

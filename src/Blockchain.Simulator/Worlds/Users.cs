@@ -1,6 +1,7 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Bank;
 
 namespace Blockchain.Simulator.Worlds;
 
@@ -8,7 +9,7 @@ namespace Blockchain.Simulator.Worlds;
 /// The people at the clients: they pay, also nobody, too much and hundreds at once, look at balances, and remember
 /// exactly what they were told and when.
 /// </summary>
-internal sealed class Users(World world)
+public sealed class Users(World world)
 {
     private const int MaxTransfers = 400;
     private readonly Dictionary<TransferId, TransferOperation> _transfers = [];

@@ -5,7 +5,7 @@ namespace Blockchain.Simulator.Worlds;
 /// <summary>The bound of PROTOCOL.md, "Bounded waiting": while a client waits for a round, to install a view or
 /// for its turn, joins and new accounts cut at most two views short. A member must join before it can leave again, so
 /// this bounds the leaves too.</summary>
-internal sealed class WaitingCheck(World world, IReadOnlyList<Payer> payers)
+public sealed class WaitingCheck(World world, IReadOnlyList<Payer> payers)
 {
     private const int MaxInterruptions = 2;
     private const int FullViewMs = 4_000;

@@ -8,7 +8,7 @@ namespace Blockchain.Simulator.Worlds;
 /// In some worlds everything that is sent or stored goes through its bytes, as it does in the product; in the others
 /// the objects themselves travel, which is faster. What a liar sends may have any byte changed on its way.
 /// </summary>
-internal sealed class Wire(World world)
+public sealed class Wire(World world)
 {
     private readonly bool _asBytes = world.Random.PerMille(300);
 

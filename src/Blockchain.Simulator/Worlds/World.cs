@@ -5,13 +5,13 @@ namespace Blockchain.Simulator.Worlds;
 
 /// <summary>What a simulated world is made of, besides its seed.</summary>
 /// <param name="Script">What happens in it; null for a world that follows from its seed alone.</param>
-internal sealed record WorldOptions(int Clients, Fault Allowed, ProtocolRules Rules, Script? Script = null);
+public sealed record WorldOptions(int Clients, Fault Allowed, ProtocolRules Rules, Script? Script = null);
 
 /// <summary>
 /// One world: everything in it follows from its seed. First a time of work and faults, then the faults end, everything
 /// heals, and within a bounded time every accepted transfer must be settled and every chain be the bank's.
 /// </summary>
-internal sealed class World
+public sealed class World
 {
     private const int HealingMs = 60_000;
     private const int MaxSteps = 2_000_000;

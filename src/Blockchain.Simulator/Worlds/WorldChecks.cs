@@ -3,12 +3,14 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>What must always hold, asked after every step. Each check costs no more than what the step
 /// changed.</summary>
-internal sealed class WorldChecks(World world)
+public sealed class WorldChecks(World world)
 {
     private readonly ExclusionCheck _exclusion = new();
 

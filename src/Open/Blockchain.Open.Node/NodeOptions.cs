@@ -1,6 +1,6 @@
 using System.Net;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;

@@ -1,5 +1,5 @@
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Open.Node;
 

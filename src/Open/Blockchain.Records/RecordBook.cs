@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Refit;
 
 namespace Blockchain.Records;

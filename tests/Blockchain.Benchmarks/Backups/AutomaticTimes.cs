@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Blockchain.Benchmarks.Network;
-using Blockchain.Commands.Processes;
+using Blockchain.Hosting.Commands.Processes;
 
 namespace Blockchain.Benchmarks.Backups;
 

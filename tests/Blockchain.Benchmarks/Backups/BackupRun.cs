@@ -5,7 +5,7 @@ using Blockchain.Benchmarks.Growth;
 using Blockchain.Benchmarks.Network;
 using Blockchain.Benchmarks.Recovery;
 using Blockchain.Client.Files;
-using Blockchain.Commands.Processes;
+using Blockchain.Hosting.Commands.Processes;
 
 namespace Blockchain.Benchmarks.Backups;
 

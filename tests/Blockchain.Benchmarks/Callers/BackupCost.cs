@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Blockchain.Benchmarks.Classes;
 using Blockchain.Benchmarks.Network;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Benchmarks.Callers;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Net.Sockets;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Grpc.Core;
 
 namespace Blockchain.Benchmarks.Callers;

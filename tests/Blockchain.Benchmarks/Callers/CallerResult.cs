@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Blockchain.Benchmarks.Classes;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Benchmarks.Callers;
 

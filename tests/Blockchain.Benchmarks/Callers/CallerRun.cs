@@ -1,7 +1,7 @@
 using Blockchain.Benchmarks.Classes;
 using Blockchain.Benchmarks.Network;
 using Blockchain.Benchmarks.Peers;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Benchmarks.Callers;
 

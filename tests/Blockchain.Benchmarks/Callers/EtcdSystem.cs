@@ -1,5 +1,5 @@
 using Blockchain.Benchmarks.Peers;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Net.Client;

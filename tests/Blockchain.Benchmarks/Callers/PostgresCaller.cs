@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Benchmarks.Callers;
 

@@ -2,8 +2,8 @@ using System.Globalization;
 using System.Text.Json;
 using Blockchain.Benchmarks.Network;
 using Blockchain.Benchmarks.Peers;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Tests.Overload;
 
 namespace Blockchain.Benchmarks.Classes;

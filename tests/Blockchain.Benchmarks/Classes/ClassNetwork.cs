@@ -3,8 +3,8 @@ using System.Globalization;
 using System.Text.Json;
 using Blockchain.Benchmarks.Network;
 using Blockchain.Client.Files;
-using Blockchain.Commands.Processes;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Benchmarks.Classes;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Tests.Overload;
 
 namespace Blockchain.Benchmarks.Classes;

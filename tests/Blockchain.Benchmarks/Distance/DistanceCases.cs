@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Benchmarks.Distance;
 

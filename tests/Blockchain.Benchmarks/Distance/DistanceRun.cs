@@ -2,8 +2,8 @@ using System.Text.Json;
 using Blockchain.Benchmarks.Classes;
 using Blockchain.Benchmarks.Network;
 using Blockchain.Benchmarks.Peers;
-using Blockchain.Commands.Processes;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Benchmarks.Distance;
 

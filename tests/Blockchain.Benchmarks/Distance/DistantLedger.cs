@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Blockchain.Benchmarks.Classes;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Benchmarks.Distance;
 

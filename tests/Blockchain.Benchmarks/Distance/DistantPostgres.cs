@@ -1,6 +1,6 @@
 using Blockchain.Benchmarks.Callers;
 using Blockchain.Benchmarks.Peers;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Npgsql;
 
 namespace Blockchain.Benchmarks.Distance;

@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Net.Sockets;
 using Blockchain.Benchmarks.Network;
 using Blockchain.Benchmarks.Tabs;
-using Blockchain.Commands.Processes;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Infrastructure;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.Benchmarks.Downloads;

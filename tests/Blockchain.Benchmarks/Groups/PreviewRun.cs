@@ -2,9 +2,9 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Blockchain.Benchmarks.Network;
-using Blockchain.Commands.Processes;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 using Microsoft.Playwright;
 
 namespace Blockchain.Benchmarks.Groups;

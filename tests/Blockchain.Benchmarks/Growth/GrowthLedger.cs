@@ -1,10 +1,10 @@
 using Blockchain.Bank.Store;
+using Blockchain.Bookkeeping.Statements;
 using Blockchain.Client.Files;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Keys;
-using Blockchain.Host.Statements;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Benchmarks.Growth;
 

@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Benchmarks.Growth;
 

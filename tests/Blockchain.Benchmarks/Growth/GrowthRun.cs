@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
+using Blockchain.Bookkeeping.Statements;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Client.Files;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Statements;
 
 namespace Blockchain.Benchmarks.Growth;
 

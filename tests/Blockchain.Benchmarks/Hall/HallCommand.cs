@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
 using Blockchain.Benchmarks.Classes;
-using Blockchain.Commands.Settings;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 using Microsoft.Playwright;
 
 namespace Blockchain.Benchmarks.Hall;

@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Blockchain.Benchmarks.Network;
-using Blockchain.Commands.Processes;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Benchmarks.Hall;
 

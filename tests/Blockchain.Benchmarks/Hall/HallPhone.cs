@@ -5,10 +5,10 @@ using Blockchain.Client.AccountPage;
 using Blockchain.Client.Lectures;
 using Blockchain.Client.Service;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
-using Blockchain.Host.Links;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Links;
 using Blockchain.Tests.Listener;
 
 namespace Blockchain.Benchmarks.Hall;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Blockchain.Benchmarks.Distance;
 using Blockchain.Benchmarks.Tabs;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Simulator.Lessons;
 using Microsoft.Playwright;

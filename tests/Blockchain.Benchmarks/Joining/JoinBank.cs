@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Blockchain.Benchmarks.Distance;
-using Blockchain.Commands.Processes;
+using Blockchain.Hosting.Commands.Processes;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.Benchmarks.Joining;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Blockchain.Benchmarks.Classes;
 using Blockchain.Benchmarks.Tabs;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Benchmarks.Joining;
 

@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Blockchain.Benchmarks.Classes;
 using Blockchain.Benchmarks.Tabs;
-using Blockchain.Commands.Processes;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Infrastructure;
 using Microsoft.Playwright;
 
 namespace Blockchain.Benchmarks.Joining;

@@ -1,7 +1,7 @@
 using Blockchain.Benchmarks.Tabs;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Benchmarks.Joining;
 

@@ -2,10 +2,10 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
 using Blockchain.Bank.Store;
-using Blockchain.Commands.Processes;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Benchmarks.Network;
 

@@ -1,5 +1,5 @@
-using Blockchain.Commands.Processes;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Benchmarks.Network;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using Blockchain.Core;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 using Microsoft.Extensions.Logging;
 
 namespace Blockchain.Benchmarks.Network;

@@ -1,10 +1,10 @@
 using System.Diagnostics;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host;
-using Blockchain.Host.Loop;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Loop;
 
 namespace Blockchain.Benchmarks.Network;
 

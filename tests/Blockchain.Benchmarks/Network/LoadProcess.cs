@@ -1,5 +1,5 @@
 using System.Globalization;
-using Blockchain.Commands.Processes;
+using Blockchain.Hosting.Commands.Processes;
 
 namespace Blockchain.Benchmarks.Network;
 

@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Runtime;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Service;
-using Blockchain.Commands;
-using Blockchain.Core.Protocol;
-using Blockchain.Host;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Hosting.Commands;
+using Blockchain.Infrastructure;
 using Microsoft.Extensions.Logging;
 
 namespace Blockchain.Benchmarks.Network;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Benchmarks.Newcomers;
 

@@ -5,7 +5,7 @@ using Blockchain.Benchmarks.Distance;
 using Blockchain.Benchmarks.Downloads;
 using Blockchain.Benchmarks.Growth;
 using Blockchain.Benchmarks.Network;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Benchmarks.Newcomers;
 

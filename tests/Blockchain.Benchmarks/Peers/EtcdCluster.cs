@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using Blockchain.Commands.Processes;
 using Blockchain.Core.Bytes;
+using Blockchain.Hosting.Commands.Processes;
 using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Core;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Blockchain.Benchmarks.Callers;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Npgsql;
 
 namespace Blockchain.Benchmarks.Peers;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Blockchain.Commands.Processes;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Benchmarks.Recovery;
 

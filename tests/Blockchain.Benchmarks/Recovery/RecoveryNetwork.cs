@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Net;
 using Blockchain.Benchmarks.Network;
-using Blockchain.Commands.Processes;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.Benchmarks.Recovery;

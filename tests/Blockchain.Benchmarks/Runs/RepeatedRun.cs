@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Text.Json;
 using Blockchain.Benchmarks.Classes;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Benchmarks.Runs;
 

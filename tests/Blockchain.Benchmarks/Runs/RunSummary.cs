@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Benchmarks.Runs;
 

@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using Blockchain.Benchmarks.Tabs;
-using Blockchain.Commands.Settings;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Keys;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Benchmarks.Signers;
 

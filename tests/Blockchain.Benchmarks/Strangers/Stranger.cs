@@ -6,9 +6,9 @@ using System.Text;
 using System.Text.Json;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
-using Blockchain.Host;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Benchmarks.Strangers;
 

@@ -4,7 +4,7 @@ using System.Net;
 using System.Text.Json;
 using Blockchain.Benchmarks.Network;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Benchmarks.Strangers;
 

@@ -5,8 +5,8 @@ using System.Text.Json.Nodes;
 using Blockchain.Benchmarks.Callers;
 using Blockchain.Benchmarks.Network;
 using Blockchain.Client.Files;
-using Blockchain.Commands.Processes;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Infrastructure;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.Benchmarks.Tabs;

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Microsoft.Playwright;
 
 namespace Blockchain.Benchmarks.Tabs;

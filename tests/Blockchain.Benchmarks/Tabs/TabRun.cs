@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Blockchain.Benchmarks.Network;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Microsoft.Playwright;
 
 namespace Blockchain.Benchmarks.Tabs;

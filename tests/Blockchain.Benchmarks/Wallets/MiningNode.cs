@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Blockchain.Benchmarks.Callers;
 using Blockchain.Benchmarks.Network;
-using Blockchain.Commands.Processes;
+using Blockchain.Hosting.Commands.Processes;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;

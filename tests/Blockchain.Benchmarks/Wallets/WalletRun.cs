@@ -1,7 +1,7 @@
 using Blockchain.Benchmarks.Network;
 using Blockchain.Benchmarks.Tabs;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Benchmarks.Wallets;
 

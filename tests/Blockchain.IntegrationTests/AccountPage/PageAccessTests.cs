@@ -1,7 +1,8 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests;
 using Blockchain.WebTests.Support;

@@ -3,7 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
 using Blockchain.Bank;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Keys;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.IntegrationTests.Cli;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.IntegrationTests.Cli;

@@ -1,4 +1,4 @@
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.IntegrationTests.Cli;

@@ -1,9 +1,9 @@
 using Blockchain.Bank;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Service;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Keys;
 using Blockchain.IntegrationTests.Support;
-using Blockchain.Web;
+using Blockchain.WebUi;
 
 namespace Blockchain.IntegrationTests.Cli;
 

@@ -1,8 +1,8 @@
 using Blockchain.Bank;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.IntegrationTests.Cli;

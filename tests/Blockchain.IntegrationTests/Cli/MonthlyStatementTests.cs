@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Text;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests;
 

@@ -1,5 +1,5 @@
 using Blockchain.Benchmarks.Runs;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.IntegrationTests.Cli;
 

@@ -1,6 +1,6 @@
 using Blockchain.Bank;
 using Blockchain.Client.Prompt;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.IntegrationTests.Cli;

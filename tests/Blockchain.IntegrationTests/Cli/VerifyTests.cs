@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.IntegrationTests.Support;
 using Microsoft.Data.Sqlite;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Blockchain.Core;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.IntegrationTests.Faults;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests;

@@ -1,10 +1,11 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Blockchain.Bank;
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Postgres;
 using Blockchain.Benchmarks.Peers;
 using Blockchain.Client.Files;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests;
 

@@ -1,8 +1,9 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Blockchain.Bank.Contracts;
 using Blockchain.Benchmarks.Peers;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.IntegrationTests.Faults;

@@ -1,5 +1,5 @@
 using System.Net;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.IntegrationTests.Faults;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Open.Core.Proof;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Net;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.IntegrationTests.Faults;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Open.Node.Http;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Keys;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Payments;
 using Blockchain.Records;

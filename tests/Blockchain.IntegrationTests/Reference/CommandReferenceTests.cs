@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
 using Blockchain.Cli.Verbs;
-using Blockchain.Commands.Settings;
+using Blockchain.Hosting.Commands.Settings;
 using Blockchain.IntegrationTests.Support;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Options;

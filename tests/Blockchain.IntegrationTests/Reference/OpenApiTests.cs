@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Keys;
 using Blockchain.OpenApi;
 
 namespace Blockchain.IntegrationTests.Reference;

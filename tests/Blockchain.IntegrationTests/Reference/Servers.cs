@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using Blockchain.Bank;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Service;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Node;

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests.Releases;
 

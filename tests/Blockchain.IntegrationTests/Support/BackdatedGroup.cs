@@ -1,7 +1,7 @@
 using Blockchain.Bank;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Service;
-using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.IntegrationTests.Support;
 

@@ -17,7 +17,7 @@ internal static class BankToken
     public static async Task<JsonNode> ReadAsync(this HttpClient http, TempFolder data, string url)
     {
         using HttpRequestMessage request = new(HttpMethod.Get, url);
-        if (Host.Keys.Pin.RightOf(new(url + FragmentOf(data))) is { } token)
+        if (Infrastructure.Keys.Pin.RightOf(new(url + FragmentOf(data))) is { } token)
         {
             request.Headers.Authorization = new("Bearer", token);
         }

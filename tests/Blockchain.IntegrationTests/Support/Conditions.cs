@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Net.Sockets;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.IntegrationTests.Support;
 

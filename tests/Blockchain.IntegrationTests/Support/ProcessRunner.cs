@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Blockchain.Commands.Processes;
+using Blockchain.Hosting.Commands.Processes;
 
 namespace Blockchain.IntegrationTests.Support;
 

@@ -1,4 +1,4 @@
-using Blockchain.Commands.Processes;
+using Blockchain.Hosting.Commands.Processes;
 
 namespace Blockchain.IntegrationTests.Support;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using Blockchain.Client.Files;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.IntegrationTests.AccountPage;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.WebTests.Support;

@@ -77,7 +77,7 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
         _network.Plan("/member/index.html", Fault.Unavailable);
         _network.Plan("/_framework/dotnet.runtime.", Fault.Unavailable);
         _network.Plan("/_framework/Blockchain.Core.", Fault.NotFound);
-        _network.Plan("/_framework/Blockchain.Portable.", Fault.Empty);
+        _network.Plan("/_framework/Blockchain.Client.", Fault.Empty);
         _network.Plan(Runtime, Fault.Cut, times: 3);
         _network.Plan(Damage(_network, "bundle."), Fault.None);
 

@@ -3,8 +3,8 @@ using Blockchain.Bank.Store;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Benchmarks.Joining;
 

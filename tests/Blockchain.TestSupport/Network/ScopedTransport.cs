@@ -1,5 +1,5 @@
-using Blockchain.Host.Keys;
-using Blockchain.Host.Links;
+using Blockchain.Infrastructure.Keys;
+using Blockchain.Infrastructure.Links;
 
 namespace Blockchain.Tests.Listener;
 

@@ -19,7 +19,7 @@ internal sealed class ResponseWatch : IObserver<DiagnosticListener>, IObserver<K
     private static readonly (string Role, Type? Service)[] Roles =
     [
         ("bank", Type.GetType("Blockchain.Bank.Store.AdminCredential, Blockchain.Bank")),
-        ("client", Type.GetType("Blockchain.Client.Remote.CommandServer, Blockchain.Client")),
+        ("client", Type.GetType("Blockchain.Client.Hosting.Remote.CommandServer, Blockchain.Client.Hosting")),
         ("node", Type.GetType("Blockchain.Open.Node.Service.NodeService, Blockchain.Open.Node")),
     ];
 

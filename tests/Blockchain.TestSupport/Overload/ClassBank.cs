@@ -3,6 +3,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Bank;
 using Blockchain.Simulator.Worlds;
 
 namespace Blockchain.Tests.Overload;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Blockchain.IntegrationTests.Support;
 using Npgsql;
 

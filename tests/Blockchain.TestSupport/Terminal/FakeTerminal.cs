@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Terminal;
 
 namespace Blockchain.Tests.Terminal;
 

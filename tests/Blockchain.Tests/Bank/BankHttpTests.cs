@@ -5,8 +5,8 @@ using Blockchain.Bank.Web;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
 using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Tests.Bank;

@@ -4,8 +4,8 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Files;
-using Blockchain.Host.Loop;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Loop;
 
 namespace Blockchain.Tests.Bank;
 

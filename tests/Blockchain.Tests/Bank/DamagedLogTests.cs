@@ -1,5 +1,6 @@
 using Blockchain.Bank.Store;
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Sqlite;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Tests.Audit;
 
 namespace Blockchain.Tests.Bank;

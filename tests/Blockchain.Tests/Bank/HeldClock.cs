@@ -1,5 +1,5 @@
 using Blockchain.Bank;
-using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Bank;
 using Blockchain.Tests.Client;
 
 namespace Blockchain.Tests.Bank;

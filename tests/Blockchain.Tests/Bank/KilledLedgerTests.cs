@@ -1,5 +1,5 @@
 using Blockchain.Bank.Store;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Tests.Audit;
 
 namespace Blockchain.Tests.Bank;

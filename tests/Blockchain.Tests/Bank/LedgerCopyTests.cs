@@ -3,8 +3,8 @@ using Blockchain.Bank.Store;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Cli.Verbs;
 using Blockchain.Core.Audit;
-using Blockchain.Host;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Tests.Audit;
 
 namespace Blockchain.Tests.Bank;

@@ -2,7 +2,7 @@ using Blockchain.Bank.Store;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Tests.Audit;
 
 namespace Blockchain.Tests.Bank;

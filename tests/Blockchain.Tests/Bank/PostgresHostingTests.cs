@@ -6,9 +6,9 @@ using Blockchain.Bank.Failover;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Benchmarks.Peers;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.IntegrationTests.Support;
-using Blockchain.Tests.Operations;
+using Blockchain.Tests.Scenarios.Operations;
 
 namespace Blockchain.Tests.Bank;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Xunit.Sdk;
 
 namespace Blockchain.Tests.Bank;

@@ -1,8 +1,8 @@
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
-using Blockchain.Host.Files;
-using Blockchain.Tests.Operations;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Tests.Releases;
+using Blockchain.Tests.Scenarios.Operations;
 using Npgsql;
 
 namespace Blockchain.Tests.Bank;
@@ -133,8 +133,8 @@ public sealed class PostgresSetupTests(PostgresFixture server)
     [PostgresFact]
     public async Task A_schema_may_be_named_like_an_SQL_keyword()
     {
-        await using Operations.Site site =
-            await Operations.Site.StartAsync(store: $"{server.Server};Search Path=group").WaitAsync(Timeout);
+        await using Scenarios.Operations.Site site =
+            await Scenarios.Operations.Site.StartAsync(store: $"{server.Server};Search Path=group").WaitAsync(Timeout);
         await site.MemberAsync("alice");
         await site.AdminAsync("suspend", "alice");
 

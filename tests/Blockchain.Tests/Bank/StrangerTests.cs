@@ -3,7 +3,8 @@ using System.Net.Sockets;
 using Blockchain.Bank.Web;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Tests.Bank;
 

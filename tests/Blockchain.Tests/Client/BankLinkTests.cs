@@ -9,10 +9,11 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
-using Blockchain.Host.Links;
-using Blockchain.Tests.Links;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
+using Blockchain.Infrastructure.Links;
+using Blockchain.Tests.Infrastructure.Links;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -2,7 +2,8 @@ using Blockchain.Client.Application;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Tests.Network;
+using Blockchain.Tests.Client.Terminal;
+using Blockchain.Tests.Core.Network;
 using Blockchain.Tests.Terminal;
 
 namespace Blockchain.Tests.Client;

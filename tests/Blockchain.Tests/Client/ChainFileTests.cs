@@ -2,7 +2,7 @@ using Blockchain.Client.Files;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Tests.Audit;
 
 namespace Blockchain.Tests.Client;

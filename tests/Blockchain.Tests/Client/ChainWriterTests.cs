@@ -3,7 +3,7 @@ using Blockchain.Client.Service;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Tests.Ledger;
+using Blockchain.Tests.Core.Ledger;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Blockchain.Tests.Client;

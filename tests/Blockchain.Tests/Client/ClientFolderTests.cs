@@ -1,8 +1,8 @@
 using System.Runtime.Versioning;
 using Blockchain.Client.Files;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Tests.Platforms;
 
 namespace Blockchain.Tests.Client;

@@ -1,7 +1,7 @@
-using Blockchain.Client;
 using Blockchain.Client.Files;
+using Blockchain.Client.Hosting;
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Tests.Client;
 

@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Tests.Client;
 

@@ -1,7 +1,8 @@
 using Blockchain.Client.Links;
 using Blockchain.Client.Prompt;
 using Blockchain.Core.Protocol;
-using Blockchain.Tests.Network;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Tests.Core.Network;
 
 namespace Blockchain.Tests.Client;
 
@@ -71,7 +72,7 @@ public sealed class DelayTests
         network.Feed(1, new ClientInput.DelayChanged(delayMs));
         network.Pay(2, 1, "1");
         network.Pay(3, 1, "2");
-        network.RunUntil<Core.Messages.PeerMessage.Release>(2, 1);
+        network.RunUntil<Blockchain.Core.Messages.PeerMessage.Release>(2, 1);
 
         network.RunFor(5_000, hold: envelope => envelope is { From: 2, To: 1 });
         network.Run();

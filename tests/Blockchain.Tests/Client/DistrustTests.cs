@@ -3,12 +3,13 @@ using System.Text.RegularExpressions;
 using Blockchain.Client;
 using Blockchain.Client.Application;
 using Blockchain.Client.Files;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Links;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
-using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.Tests.Client;

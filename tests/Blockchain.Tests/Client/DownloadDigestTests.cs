@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Audit;
+using Blockchain.Infrastructure.Audit;
 using Blockchain.Tests.Audit;
 
 namespace Blockchain.Tests.Client;

@@ -1,18 +1,19 @@
 using System.Net;
 using Blockchain.Bank.Admin;
-using Blockchain.Client;
 using Blockchain.Client.Application;
 using Blockchain.Client.Files;
+using Blockchain.Client.Hosting;
+using Blockchain.Client.Hosting.Web;
 using Blockchain.Client.Links;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
-using Blockchain.Client.Web;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Blockchain.Tests.Client;
@@ -53,7 +54,7 @@ public sealed class FollowerHostTests
         await network.StopBankAsync();
         await SmallNetwork.UntilAsync(bob, process => process.Phase == ClientPhase.Joining);
 
-        (await new BankWait(bob.Session, new Terminal.HastyTime(), null).ReadyAsync(Needs.Bank, default))
+        (await new BankWait(bob.Session, new Tests.Terminal.HastyTime(), null).ReadyAsync(Needs.Bank, default))
             .Should().BeNull("it does not wait for a bank that it has lost");
         (await new MemberCheck(new ClientApplication(bob.Session, TimeProvider.System)).CheckHealthAsync(new()))
             .Description.Should().Be("the follower has lost its link to the bank");

@@ -1,7 +1,7 @@
 using Blockchain.Cli.Verbs;
 using Blockchain.Client.Files;
-using Blockchain.Commands.Settings;
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Tests.Client;
 

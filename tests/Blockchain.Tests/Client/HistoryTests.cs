@@ -3,7 +3,7 @@ using Blockchain.Client.Service;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Tests.Client;
 

@@ -1,6 +1,6 @@
 using Blockchain.Client.Files;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Tests.Platforms;
 
 namespace Blockchain.Tests.Client;

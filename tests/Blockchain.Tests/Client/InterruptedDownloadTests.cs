@@ -3,13 +3,14 @@ using System.Net;
 using System.Web;
 using Blockchain.Benchmarks.Joining;
 using Blockchain.Cli.Ledgers;
-using Blockchain.Client;
 using Blockchain.Client.Files;
-using Blockchain.Client.Prompt;
+using Blockchain.Client.Hosting;
+using Blockchain.Client.Hosting.Prompt;
 using Blockchain.Core;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
-using Blockchain.Host.Links;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
+using Blockchain.Infrastructure.Links;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests.Listener;
 using Blockchain.Tests.Terminal;
@@ -126,7 +127,7 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
 
         Func<Task> audit = () => ScopedTransport.RunAsync(_gate, () => VerifiedLedger.AuditAsync(bank, null, default));
 
-        await audit.Should().ThrowAsync<Host.CliException>().WithMessage("*became shorter*restored*");
+        await audit.Should().ThrowAsync<CliException>().WithMessage("*became shorter*restored*");
     }
 
     [Fact]

@@ -1,10 +1,11 @@
-using Blockchain.Client;
 using Blockchain.Client.Application;
 using Blockchain.Client.Files;
-using Blockchain.Client.Prompt;
-using Blockchain.Client.Remote;
+using Blockchain.Client.Hosting;
+using Blockchain.Client.Hosting.Prompt;
+using Blockchain.Client.Hosting.Remote;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Tests.Client;
 

@@ -1,15 +1,16 @@
 using System.Net.WebSockets;
 using Blockchain.Client;
 using Blockchain.Client.Files;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Links;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
-using Blockchain.Host.Keys;
-using Blockchain.Host.Links;
+using Blockchain.Infrastructure.Keys;
+using Blockchain.Infrastructure.Links;
 using Blockchain.IntegrationTests.Support;
-using Blockchain.Tests.Links;
-using Blockchain.Tests.Operations;
+using Blockchain.Tests.Infrastructure.Links;
+using Blockchain.Tests.Scenarios.Operations;
 
 namespace Blockchain.Tests.Client;
 

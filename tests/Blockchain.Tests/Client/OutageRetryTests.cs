@@ -1,11 +1,12 @@
 using System.Text;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Links;
 using Blockchain.Client.Prompt;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 using Blockchain.Payments;
-using Blockchain.Tests.Terminal;
+using Blockchain.Tests.Client.Terminal;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Blockchain.Tests.Client;

@@ -3,8 +3,8 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 using Blockchain.Payments;
 using Blockchain.Records;
 

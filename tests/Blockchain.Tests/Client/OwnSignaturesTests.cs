@@ -1,6 +1,6 @@
 using Blockchain.Client.Service;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Tests.Client;
 

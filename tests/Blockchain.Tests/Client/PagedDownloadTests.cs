@@ -5,8 +5,9 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Keys;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Tests.Client;
 

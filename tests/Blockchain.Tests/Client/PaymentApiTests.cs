@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Blockchain.Client;
-using Blockchain.Core.Protocol;
+using Blockchain.Client.Hosting;
+using Blockchain.Core.Protocol.Client;
 using Blockchain.Payments;
 
 namespace Blockchain.Tests.Client;

@@ -1,9 +1,9 @@
-using Blockchain.Client;
 using Blockchain.Client.Application;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Prompt;
-using Blockchain.Core.Protocol;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Tests.Client;
 

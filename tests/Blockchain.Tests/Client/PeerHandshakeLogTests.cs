@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net.WebSockets;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Links;
-using Blockchain.Core.Protocol;
-using Blockchain.Host.Keys;
-using Blockchain.Host.Links;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Infrastructure.Keys;
+using Blockchain.Infrastructure.Links;
 using Blockchain.Tests.Listener;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -60,7 +60,7 @@ public sealed class PeerHandshakeLogTests
 
         public async Task<DialedLink> DialAsync(Uri address, LinkParties parties, CancellationToken cancel)
         {
-            if (parties.Peer != Core.Limits.Bank)
+            if (parties.Peer != Blockchain.Core.Limits.Bank)
             {
                 Dials.Enqueue(address);
                 using WebSocket ended = WebSocket.CreateFromStream(new MemoryStream(), new WebSocketCreationOptions());

@@ -1,11 +1,12 @@
 using System.Text.RegularExpressions;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 using Blockchain.Core.Tracing;
-using Blockchain.Tests.Network;
+using Blockchain.Tests.Core.Network;
 
 namespace Blockchain.Tests.Client;
 

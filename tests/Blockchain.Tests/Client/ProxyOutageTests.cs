@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 
 namespace Blockchain.Tests.Client;
 

@@ -1,10 +1,10 @@
 using System.Net.WebSockets;
-using Blockchain.Client;
-using Blockchain.Host.Keys;
-using Blockchain.Host.Links;
+using Blockchain.Client.Hosting;
+using Blockchain.Infrastructure.Keys;
+using Blockchain.Infrastructure.Links;
 using Blockchain.Payments;
 using Blockchain.Tests.Listener;
-using Blockchain.Tests.Operations;
+using Blockchain.Tests.Scenarios.Operations;
 
 namespace Blockchain.Tests.Client;
 

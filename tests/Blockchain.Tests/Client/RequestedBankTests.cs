@@ -1,7 +1,7 @@
 using Blockchain.Client.Application;
-using Blockchain.Client.Remote;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Client.Hosting.Remote;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Tests.Client;
 

@@ -1,9 +1,10 @@
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Keys;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Tests.Client;
 

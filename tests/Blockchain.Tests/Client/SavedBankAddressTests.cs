@@ -1,7 +1,7 @@
-using Blockchain.Client;
 using Blockchain.Client.Files;
-using Blockchain.Core.Protocol;
-using Blockchain.Host.Files;
+using Blockchain.Client.Hosting;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Tests.Client;
 

@@ -1,5 +1,5 @@
 using System.Net.ServerSentEvents;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Core.Protocol;
 
 namespace Blockchain.Tests.Client;

@@ -1,9 +1,10 @@
 using Blockchain.Bank;
 using Blockchain.Bank.Postgres;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Tests.Client;
 

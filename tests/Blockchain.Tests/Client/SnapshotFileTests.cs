@@ -1,6 +1,6 @@
 using Blockchain.Client.Files;
-using Blockchain.Host.Files;
-using Blockchain.Tests.Forgery;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Tests.Scenarios.Forgery;
 
 namespace Blockchain.Tests.Client;
 

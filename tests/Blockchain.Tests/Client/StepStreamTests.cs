@@ -1,6 +1,6 @@
 using System.Net.ServerSentEvents;
 using System.Text.Json;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 
 namespace Blockchain.Tests.Client;
 

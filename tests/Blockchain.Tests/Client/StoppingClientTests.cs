@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
-using Blockchain.Client.Prompt;
-using Blockchain.Client.Remote;
-using Blockchain.Host;
-using Blockchain.Host.Files;
+using Blockchain.Client.Hosting.Prompt;
+using Blockchain.Client.Hosting.Remote;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Tests.Client;
 

@@ -2,6 +2,7 @@ using Blockchain.Benchmarks.Joining;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Tests.Client;
 

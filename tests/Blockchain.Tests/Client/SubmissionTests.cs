@@ -1,9 +1,9 @@
 using System.Net;
-using Blockchain.Client;
 using Blockchain.Client.Application;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Tests.Client;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using Blockchain.Cli.Ledgers;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Applications.Chains;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Chain;

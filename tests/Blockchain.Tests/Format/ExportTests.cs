@@ -1,9 +1,10 @@
 using System.Runtime.CompilerServices;
 using System.Text;
 using Blockchain.Cli.Ledgers;
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Audit;
+using Blockchain.Infrastructure.Audit;
 
 namespace Blockchain.Tests.Format;
 

@@ -3,6 +3,7 @@ using System.Text;
 using Blockchain.Benchmarks.Joining;
 using Blockchain.Cli;
 using Blockchain.Cli.Ledgers;
+using Blockchain.Client.Receipts;
 using Blockchain.Core.Ledger;
 using Blockchain.Tests.Platforms;
 

@@ -31,7 +31,7 @@ internal sealed partial class Vectors
             string path = Path.Combine(folder.FullName, "intents.log");
             using (IntentLog log = IntentLog.Open(path, out _))
             {
-                log.Accept(Request.Transfers[1], new Core.Ledger.BlockRef(2, HashAt(2)));
+                log.Accept(Request.Transfers[1], new Blockchain.Core.Ledger.BlockRef(2, HashAt(2)));
                 log.Settle(Request.Transfers[1].Id);
                 log.Flush(durably: false);
             }

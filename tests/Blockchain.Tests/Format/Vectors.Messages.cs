@@ -2,8 +2,8 @@ using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
-using Blockchain.Host.Http;
-using Blockchain.Host.Links;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Links;
 
 namespace Blockchain.Tests.Format;
 

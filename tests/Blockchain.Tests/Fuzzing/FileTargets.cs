@@ -6,7 +6,7 @@ using Blockchain.Client.Service;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Microsoft.Data.Sqlite;
 
 namespace Blockchain.Tests.Fuzzing;

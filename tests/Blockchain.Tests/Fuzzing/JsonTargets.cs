@@ -3,7 +3,7 @@ using System.Text.Json.Serialization.Metadata;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Tests.Fuzzing;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Blockchain.Client.Csv;
+using Blockchain.Client.Application;
 
 namespace Blockchain.Tests.Fuzzing;
 

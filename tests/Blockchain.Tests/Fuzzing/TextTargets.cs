@@ -3,14 +3,14 @@ using Blockchain.Cli.Verbs;
 using Blockchain.Client.Application;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
-using Blockchain.Commands.Settings;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Keys;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure.Keys;
 using Blockchain.Simulator.Worlds;
 using Microsoft.Extensions.Options;
-using Texts = Blockchain.Commands.Settings.Texts;
+using Texts = Blockchain.Hosting.Commands.Settings.Texts;
 
 namespace Blockchain.Tests.Fuzzing;
 

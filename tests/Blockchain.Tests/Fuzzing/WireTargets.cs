@@ -3,10 +3,10 @@ using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
-using Blockchain.Host.Links;
-using Blockchain.Tests.Links;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
+using Blockchain.Infrastructure.Links;
+using Blockchain.Tests.Infrastructure.Links;
 
 namespace Blockchain.Tests.Fuzzing;
 

@@ -1,6 +1,6 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Tests.Network;
+using Blockchain.Tests.Core.Network;
 
 namespace Blockchain.Tests.Paper;
 

@@ -2,7 +2,9 @@ using Blockchain.Core;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Tests.Network;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Tests.Core.Network;
 
 namespace Blockchain.Tests.Paper;
 

@@ -1,6 +1,7 @@
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Tests.Network;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Tests.Core.Network;
 
 namespace Blockchain.Tests.Paper;
 

@@ -1,7 +1,8 @@
 using Blockchain.Core;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Tests.Network;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Tests.Core.Network;
 
 namespace Blockchain.Tests.Paper;
 

@@ -1,7 +1,9 @@
 using Blockchain.Core;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Tests.Network;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Tests.Core.Network;
 
 namespace Blockchain.Tests.Paper;
 
@@ -176,7 +178,7 @@ public sealed class FollowerTests
         _network.Paused.UnionWith([1, 2]);
         _network.Kill(1);
         _network.Kill(2);
-        Core.Bytes.Hash lost = _network.Bank.Ledger.Head;
+        Blockchain.Core.Bytes.Hash lost = _network.Bank.Ledger.Head;
 
         _network.RestartBank(keep: backup);
         _network.RunFor(6_000);

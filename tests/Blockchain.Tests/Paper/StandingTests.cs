@@ -1,5 +1,6 @@
 using Blockchain.Core.Bytes;
-using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Core.Protocol.Client;
 
 namespace Blockchain.Tests.Paper;
 

@@ -1,8 +1,9 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Tests.Network;
-using static Blockchain.Core.Protocol.GateState;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Tests.Core.Network;
+using static Blockchain.Core.Protocol.Bank.GateState;
 
 namespace Blockchain.Tests.Paper;
 

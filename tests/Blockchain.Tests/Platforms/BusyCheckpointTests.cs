@@ -3,7 +3,7 @@ using Blockchain.Client.Files;
 using Blockchain.Client.Service;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Tests.Client;
 using Microsoft.Extensions.Logging.Abstractions;
 

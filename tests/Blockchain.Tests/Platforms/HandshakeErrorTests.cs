@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 using Blockchain.Tests.Client;
 
 namespace Blockchain.Tests.Platforms;

@@ -3,9 +3,9 @@ using Blockchain.Cli.Verbs;
 using Blockchain.Client.Prompt;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Host;
-using Blockchain.Tests.Import;
-using Blockchain.Tests.Operations;
+using Blockchain.Infrastructure;
+using Blockchain.Tests.Scenarios.Import;
+using Blockchain.Tests.Scenarios.Operations;
 
 namespace Blockchain.Tests.Platforms;
 

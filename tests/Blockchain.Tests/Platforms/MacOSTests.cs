@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 using Blockchain.Bank.Store;
-using Blockchain.Commands.Processes;
+using Blockchain.Hosting.Commands.Processes;
 
 namespace Blockchain.Tests.Platforms;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
 
 namespace Blockchain.Tests.Platforms;
 

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
-using Blockchain.Commands;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
 
 namespace Blockchain.Tests.Platforms;
 

@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Tests.Platforms;
 

@@ -1,5 +1,5 @@
-using Blockchain.Host.Statements;
-using Blockchain.Tests.Statements;
+using Blockchain.Bookkeeping.Statements;
+using Blockchain.Tests.Bookkeeping;
 
 namespace Blockchain.Tests.Platforms;
 

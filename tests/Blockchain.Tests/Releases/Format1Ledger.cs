@@ -1,7 +1,7 @@
 using Blockchain.Bank.Store;
 using Blockchain.Client.Files;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Keys;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Tests.Releases;
 

@@ -5,7 +5,7 @@ using Blockchain.Core;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Tests.Client;
 using Blockchain.Tests.Format;
 using static Blockchain.Tests.Releases.Format1Ledger;
@@ -42,7 +42,7 @@ public sealed class Format1Tests : IDisposable
         Format1Ledger old = new(network.DataDirectory, 1);
         old.WriteBank(old.Blocks.Count);
         await network.StartBankAsync();
-        Blockchain.Client.ClientHost member = await network.MemberAsync(Names[0]);
+        Blockchain.Client.Hosting.ClientHost member = await network.MemberAsync(Names[0]);
 
         (await member.Application.Accounts.PartiesAsync()).Select(party => (party.Name, party.Reference))
             .Should().Equal(("7", "1"), (Names[1], Names[1]), (Names[2], Names[2]));
@@ -59,7 +59,7 @@ public sealed class Format1Tests : IDisposable
             .Write(Path.Combine(old.Client, "identity.json"));
         Bank.HeldClock clock = new();
         await network.StartBankAsync(clock);
-        Task<Blockchain.Client.ClientHost> member = network.MemberAsync(Names[0]);
+        Task<Blockchain.Client.Hosting.ClientHost> member = network.MemberAsync(Names[0]);
         await clock.RunOnceHeardAsync(network.Bank, 1, old.Blocks.Count);
 
         await SmallNetwork.PayAsync(await member, 2, 1);

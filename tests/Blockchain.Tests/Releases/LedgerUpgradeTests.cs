@@ -1,10 +1,10 @@
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Prompt;
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
-using Blockchain.Host.Terminal;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Tests.Client;
-using Blockchain.Tests.Operations;
+using Blockchain.Tests.Scenarios.Operations;
 
 namespace Blockchain.Tests.Releases;
 

@@ -2,8 +2,9 @@ using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 using Blockchain.Tests.Client;
 
 namespace Blockchain.Tests.Releases;
@@ -24,7 +25,7 @@ public sealed class NegotiationTests
     {
         await using SmallNetwork network = await SmallNetwork.StartAsync();
         await network.MemberAsync("alice");
-        Blockchain.Client.ClientHost bob = await network.MemberAsync("bob");
+        Blockchain.Client.Hosting.ClientHost bob = await network.MemberAsync("bob");
         await network.StopBankAsync();
         await network.StartBankAsync();
 

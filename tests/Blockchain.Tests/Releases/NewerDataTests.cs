@@ -3,8 +3,8 @@ using Blockchain.Bank.Store;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Client.Files;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Tests.Releases;
 

@@ -2,9 +2,9 @@ using System.Text.Json.Nodes;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Tests.Bank;
-using Blockchain.Tests.Operations;
+using Blockchain.Tests.Scenarios.Operations;
 
 namespace Blockchain.Tests.Releases;
 

@@ -5,7 +5,7 @@ using Blockchain.Cli;
 using Blockchain.Cli.Operations;
 using Blockchain.Client.Backup;
 using Blockchain.Tests.Client;
-using Blockchain.Tests.Operations;
+using Blockchain.Tests.Scenarios.Operations;
 
 namespace Blockchain.Tests.Releases;
 

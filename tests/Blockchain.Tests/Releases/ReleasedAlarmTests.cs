@@ -1,9 +1,10 @@
 using System.Text.Json.Nodes;
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Postgres;
-using Blockchain.Client;
-using Blockchain.Host.Http;
+using Blockchain.Client.Hosting;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Tests.Bank;
-using Blockchain.Tests.Operations;
+using Blockchain.Tests.Scenarios.Operations;
 using Npgsql;
 
 namespace Blockchain.Tests.Releases;

@@ -1,7 +1,7 @@
-using Blockchain.Client;
 using Blockchain.Client.Backup;
+using Blockchain.Client.Hosting;
 using Blockchain.Tests.Client;
-using Blockchain.Tests.Operations;
+using Blockchain.Tests.Scenarios.Operations;
 
 namespace Blockchain.Tests.Releases;
 

@@ -3,10 +3,11 @@ using System.Text.Json.Nodes;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Client;
 using Blockchain.Client.AccountPage;
-using Blockchain.Commands.Settings;
-using Blockchain.Host.Keys;
+using Blockchain.Client.Hosting;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure.Keys;
 using Blockchain.Tests.Client;
-using Blockchain.Tests.Operations;
+using Blockchain.Tests.Scenarios.Operations;
 
 namespace Blockchain.Tests.Releases;
 

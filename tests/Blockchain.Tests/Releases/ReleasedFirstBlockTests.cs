@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Blockchain.Client.Links;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Tests.Releases;
 

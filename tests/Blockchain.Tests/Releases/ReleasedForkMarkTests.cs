@@ -1,10 +1,11 @@
 using System.Text.Json.Nodes;
-using Blockchain.Client;
+using Blockchain.Bank.Contracts;
+using Blockchain.Client.Hosting;
 using Blockchain.Client.Service;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Tests.Client;
-using Blockchain.Tests.Operations;
-using Blockchain.Tests.Terminal;
+using Blockchain.Tests.Client.Terminal;
+using Blockchain.Tests.Scenarios.Operations;
 
 namespace Blockchain.Tests.Releases;
 

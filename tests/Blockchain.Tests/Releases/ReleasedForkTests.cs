@@ -1,9 +1,11 @@
 using System.Text.Json.Nodes;
+using Blockchain.Bank.Contracts;
 using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Core.Audit;
-using Blockchain.Host.Audit;
-using Blockchain.Host.Http;
-using Blockchain.Tests.Operations;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Tests.Scenarios.Operations;
 
 namespace Blockchain.Tests.Releases;
 

@@ -1,6 +1,6 @@
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
 using Blockchain.Tests.Client;
-using Blockchain.Tests.Operations;
+using Blockchain.Tests.Scenarios.Operations;
 
 namespace Blockchain.Tests.Releases;
 

@@ -4,13 +4,14 @@ using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Cli;
 using Blockchain.Cli.Ledgers;
-using Blockchain.Cli.Operations;
-using Blockchain.Client;
+using Blockchain.Client.Hosting;
+using Blockchain.Client.Receipts;
 using Blockchain.Client.Service;
-using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Audit;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure.Audit;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Tests.Bank;
 using Blockchain.Tests.Client;
 using Blockchain.Tests.Format;
@@ -72,7 +73,7 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
         postgres.Query($"UPDATE {PostgresAddress.Parse(network.Store).Schema}.writer SET format = 99");
 
         await network.Awaiting(it => it.StartBankAsync().WaitAsync(SmallNetwork.Patience)).Should()
-            .ThrowAsync<Host.Files.StoreFaultException>().WithMessage("*written by a newer version*");
+            .ThrowAsync<StoreFaultException>().WithMessage("*written by a newer version*");
     }
 
     [PostgresFact]
@@ -243,7 +244,7 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
     internal static async Task<LedgerState> ShouldMatchAsync(string source, JsonNode expected)
     {
         ParallelAudit audit = new();
-        Core.Audit.AuditReport report = await Source(source).AuditAsync(audit, default);
+        Blockchain.Core.Audit.AuditReport report = await Source(source).AuditAsync(audit, default);
         LedgerState ledger = audit.Ledger.Ledger;
         report.Fault.Should().BeNull();
         (report.Count, report.Head.ToString()).Should().Be(((long)expected["blocks"]!, $"{expected["head"]}"));

@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Postgres;
 using Blockchain.Core.Messages;
-using Blockchain.Host.Http;
 using Blockchain.Tests.Bank;
 using Blockchain.Tests.Client;
-using Blockchain.Tests.Operations;
+using Blockchain.Tests.Scenarios.Operations;
 using Npgsql;
 
 namespace Blockchain.Tests.Releases;

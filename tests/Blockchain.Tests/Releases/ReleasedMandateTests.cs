@@ -2,9 +2,12 @@ using System.Text.Json.Nodes;
 using Blockchain.Cli;
 using Blockchain.Client;
 using Blockchain.Client.Backup;
-using Blockchain.Client.Prompt;
+using Blockchain.Client.Hosting;
+using Blockchain.Client.Hosting.Prompt;
 using Blockchain.Client.Service;
-using Blockchain.Commands.Settings;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 using Blockchain.Tests.Client;
 
 namespace Blockchain.Tests.Releases;
@@ -110,7 +113,7 @@ public abstract class ReleasedMandateTests(string version) : IAsyncLifetime
     {
         ClientOptions options = new() { Bank = _network.Bank.Address, Name = name, DataDirectory = _elsewhere.Path };
         ClientHost client = await _network.ClientAsync(options);
-        await SmallNetwork.UntilAsync(client, process => process.Phase == Core.Protocol.ClientPhase.Member);
+        await SmallNetwork.UntilAsync(client, process => process.Phase == ClientPhase.Member);
 
         $"{(await RunAsync(client, "t alice 0.01"))["balanceAfter"]}".Should().Be(balanceAfter);
     }
@@ -147,7 +150,7 @@ public abstract class ReleasedMandateTests(string version) : IAsyncLifetime
             File.WriteAllText(file, $"{Release.Expected("clean.tar.gz")["voidInvitations"]!["omar"]}");
             using AccountClaim claim = new(Texts.Personal(file), _elsewhere.Path, _network.Bank.Address);
 
-            await claim.Awaiting(it => it.InspectAsync(default)).Should().ThrowAsync<Host.CliException>()
+            await claim.Awaiting(it => it.InspectAsync(default)).Should().ThrowAsync<CliException>()
                 .WithMessage("*no longer valid*");
         }
     }

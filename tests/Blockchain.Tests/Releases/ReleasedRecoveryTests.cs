@@ -2,7 +2,8 @@ using Blockchain.Bank.Store;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Tests.Network;
+using Blockchain.Core.Protocol.Bank;
+using Blockchain.Tests.Core.Network;
 
 namespace Blockchain.Tests.Releases;
 

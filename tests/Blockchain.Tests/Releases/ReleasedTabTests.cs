@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Blockchain.Bank.Store;
 using Blockchain.Client.Backup;
 using Blockchain.Tests.Client;
-using Blockchain.Tests.Operations;
+using Blockchain.Tests.Scenarios.Operations;
 
 namespace Blockchain.Tests.Releases;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Blockchain.Cli.Treasurer;
+using Blockchain.Bank.Treasurer;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Blockchain.Tests.Releases;

@@ -9,7 +9,7 @@ public sealed class AdapterTests
 
     [Fact]
     public void The_account_page_does_not_use_the_state_machine() =>
-        Repository.Files("src/Blockchain.Portable/Client/AccountPage", "*.cs").Should().NotBeEmpty()
+        Repository.Files("src/Blockchain.Client/AccountPage", "*.cs").Should().NotBeEmpty()
             .And.NotContain(path => Regex.IsMatch(File.ReadAllText(Repository.PathOf(path)), StateMachine));
 
     [Theory]

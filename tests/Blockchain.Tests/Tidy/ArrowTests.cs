@@ -9,40 +9,29 @@ public sealed partial class ArrowTests
 {
     private const string Protocol = "src/Blockchain.Core/Protocol";
 
+    // A project may also use whatever these use.
     private static readonly Dictionary<string, string[]> Arrows = new()
     {
-        ["Blockchain.Core"] = [],
-        ["Blockchain.Shared"] = ["Blockchain.Core"],
-        ["Blockchain.Portable"] = ["Blockchain.Shared", "Blockchain.Payments", "Blockchain.Core"],
-        ["Blockchain.Browser"] = ["Blockchain.Portable", "Blockchain.Core"],
-        ["Blockchain.Host"] = ["Blockchain.Shared", "Blockchain.Core"],
-        ["Blockchain.Bank"] = ["Blockchain.Host", "Blockchain.Core"],
-        ["Blockchain.Payments"] = [],
-        ["Blockchain.Client"] = ["Blockchain.Portable", "Blockchain.Host", "Blockchain.Core", "Blockchain.Payments"],
-        ["Blockchain.Simulator"] = ["Blockchain.Core"],
-        ["Blockchain.Lab"] = ["Blockchain.Simulator", "Blockchain.Core"],
-        ["Blockchain.Commands"] = ["Blockchain.Host", "Blockchain.Core"],
-        ["Blockchain.Web"] =
-        [
-            "Blockchain.Open.Node", "Blockchain.Open.Simulator", "Blockchain.Simulator", "Blockchain.Host",
-            "Blockchain.Core",
-        ],
-        ["Blockchain.Cli"] =
-        [
-            "Blockchain.Web", "Blockchain.Bank", "Blockchain.Client", "Blockchain.Simulator", "Blockchain.Commands",
-            "Blockchain.Host", "Blockchain.Core", "Blockchain.Open.Applications", "Blockchain.Open.Simulator",
-            "Blockchain.Open.Core", "Blockchain.Lab", "Blockchain.Portable",
-        ],
-        ["Blockchain.Open.Core"] = ["Blockchain.Core"],
-        ["Blockchain.Open.NativeMiner"] = ["Blockchain.Open.Core"],
-        ["Blockchain.Records"] = [],
-        ["Blockchain.Open.Node"] = ["Blockchain.Records", "Blockchain.Open.Core", "Blockchain.Host", "Blockchain.Core"],
-        ["Blockchain.Open.Simulator"] = ["Blockchain.Open.Core", "Blockchain.Simulator", "Blockchain.Core"],
-        ["Blockchain.Open.Applications"] =
-        [
-            "Blockchain.Records", "Blockchain.Open.Node", "Blockchain.Open.Core", "Blockchain.Commands",
-            "Blockchain.Host", "Blockchain.Core",
-        ],
+        ["Core"] = [],
+        ["Payments"] = [],
+        ["Records"] = [],
+        ["Infrastructure"] = ["Core"],
+        ["Bookkeeping"] = ["Infrastructure"],
+        ["Client"] = ["Bookkeeping", "Payments"],
+        ["Browser"] = ["Client"],
+        ["Hosting"] = ["Infrastructure"],
+        ["Pages"] = ["Hosting"],
+        ["Client.Hosting"] = ["Client", "Pages"],
+        ["Bank"] = ["Bookkeeping", "Pages"],
+        ["Simulator"] = ["Core"],
+        ["Lab"] = ["Simulator"],
+        ["WebUi"] = ["Pages", "Bookkeeping", "Open.Node", "Open.Simulator"],
+        ["Open.Core"] = ["Core"],
+        ["Open.NativeMiner"] = ["Open.Core"],
+        ["Open.Simulator"] = ["Open.Core", "Simulator"],
+        ["Open.Node"] = ["Open.Core", "Records", "Hosting"],
+        ["Open.Applications"] = ["Open.Node"],
+        ["Cli"] = ["Bank", "Client.Hosting", "Lab", "WebUi", "Open.Applications"],
     };
 
     [Fact]
@@ -53,11 +42,11 @@ public sealed partial class ArrowTests
         projects.Should().NotBeEmpty();
         projects.Should().AllSatisfy(path =>
         {
-            string name = Path.GetFileNameWithoutExtension(path);
+            string name = NameOf(path);
             Arrows.Should().ContainKey(name, "a project exists only if the architecture names it");
             XDocument.Load(Repository.PathOf(path)).Descendants("ProjectReference")
                 .Select(reference => Path.GetFileNameWithoutExtension(reference.Attribute("Include")!.Value))
-                .Should().BeSubsetOf(Arrows[name], "of the arrows of {0}", name);
+                .Should().BeSubsetOf(Below(name), "of the arrows of {0}", name);
         });
     }
 
@@ -67,12 +56,19 @@ public sealed partial class ArrowTests
             Assembly.Load(AssemblyNameOf(path)).GetReferencedAssemblies()
                 .Select(reference => reference.Name!)
                 .Where(reference => reference.StartsWith("Blockchain.", StringComparison.Ordinal))
-                .Should().BeSubsetOf(AssembliesFor(path), "of the arrows of {0}", path));
+                .Should().BeSubsetOf(Below(NameOf(path)), "of the arrows of {0}", path));
+
+    [Fact]
+    public void Only_the_packages_show_their_internals_to_other_projects() =>
+        Repository.Files("src", "*.csproj")
+            .Where(path => XDocument.Load(Repository.PathOf(path)).Descendants("InternalsVisibleTo").Any())
+            .Select(NameOf).Should().BeEquivalentTo("Payments", "Records");
 
     [Theory]
-    [InlineData("Blockchain.Portable")]
-    [InlineData("Blockchain.Shared")]
-    public void The_portable_project_does_not_use_a_web_server(string assembly) =>
+    [InlineData("Blockchain.Bookkeeping")]
+    [InlineData("Blockchain.Client")]
+    [InlineData("Blockchain.Infrastructure")]
+    public void What_a_tab_runs_does_not_use_a_web_server(string assembly) =>
         Assembly.Load(assembly).GetReferencedAssemblies()
             .Should().NotContain(each => each.Name!.StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal));
 
@@ -114,9 +110,7 @@ public sealed partial class ArrowTests
     [Fact]
     public void Neither_half_of_the_protocol_names_a_type_of_the_other()
     {
-        Source[] bank = ProtocolHalf("Bank", "BankProcess", "BankState", "DurableBalances", "Presence");
-        Source[] client = ProtocolHalf(
-            "Client", "ClientProcess", "ClientState", "CatchUp", "IntentBook", "LinkSet", "OwnRequest", "PeerLink");
+        (Source[] bank, Source[] client) = (ProtocolHalf("Bank"), ProtocolHalf("Client"));
 
         Mentions(bank, client).Concat(Mentions(client, bank)).Should().BeEmpty("the halves exchange only messages");
 
@@ -124,21 +118,15 @@ public sealed partial class ArrowTests
             .SelectMany(each => each.Declares).Where(file.Mentions).Select(type => $"{file.Path} names {type}"));
     }
 
-    /// <param name="onTop">Its files that are not in its folder.</param>
-    private static Source[] ProtocolHalf(string folder, params string[] onTop) =>
-    [
-        .. Sources().Where(file => file.Path.StartsWith($"{Protocol}/{folder}/", StringComparison.Ordinal)),
-        .. onTop.Select(name => Read($"{Protocol}/{name}.cs")),
-    ];
+    private static Source[] ProtocolHalf(string folder) =>
+        [.. Sources().Where(file => file.Path.StartsWith($"{Protocol}/{folder}/", StringComparison.Ordinal))];
 
     private static bool IsInSolution(string project) => Path.GetFileName(project) != "Blockchain.Browser.csproj";
 
-    // Host brings its portable half with it.
-    private static string[] AssembliesFor(string project)
-    {
-        string[] allowed = Arrows[Path.GetFileNameWithoutExtension(project)];
-        return allowed.Contains("Blockchain.Host") ? [.. allowed, "Blockchain.Shared"] : allowed;
-    }
+    private static string NameOf(string project) => Path.GetFileNameWithoutExtension(project)["Blockchain.".Length..];
+
+    private static IEnumerable<string> Below(string project) =>
+        Arrows[project].SelectMany(used => Below(used).Prepend($"Blockchain.{used}")).Distinct();
 
     // A folder sees what the folder above declares without saying so.
     private static string Parent(string folder) => folder[..Math.Max(0, folder.LastIndexOf('.'))];
@@ -173,15 +161,6 @@ public sealed partial class ArrowTests
     /// <summary>A file, and what it says of itself.</summary>
     private sealed class Source
     {
-        // A public type cannot change its namespace, so these folders differ from theirs.
-        private static readonly Dictionary<string, string> ReleasedNamespaces = new()
-        {
-            [$"{Protocol}/Bank"] = "Blockchain.Core.Protocol",
-            [$"{Protocol}/Client"] = "Blockchain.Core.Protocol",
-            ["src/Blockchain.Shared/Lists"] = "Blockchain.Host.Csv",
-            ["src/Blockchain.Shared/Statements"] = "Blockchain.Host.Statements",
-        };
-
         private readonly HashSet<string> _words;
 
         public Source(string path, string text)
@@ -189,8 +168,7 @@ public sealed partial class ArrowTests
             text = Comment().Replace(text, string.Empty);
             Path = path;
             string folder = System.IO.Path.GetDirectoryName(path)!.Replace('\\', '/');
-            Folder = ReleasedNamespaces.GetValueOrDefault(folder) ?? Regex.Replace(folder, @"\.(Portable|Shared)\b", "")
-                .Replace("src/Open/", string.Empty).Replace("src/", string.Empty).Replace('/', '.');
+            Folder = folder.Replace("src/Open/", string.Empty).Replace("src/", string.Empty).Replace('/', '.');
             Namespace = NamespaceLine().Match(text).Groups[1].Value;
             Sees = [.. UsingLine().Matches(text).Select(line => line.Groups[1].Value)];
             Declares = [.. Declaration().Matches(text).Select(type => type.Groups[1].Value)];

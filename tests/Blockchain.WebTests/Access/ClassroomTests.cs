@@ -1,6 +1,6 @@
 using System.Net;
-using Blockchain.Web;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
 using Microsoft.Playwright;
 
 namespace Blockchain.WebTests.Access;

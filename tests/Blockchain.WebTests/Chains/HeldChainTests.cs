@@ -1,6 +1,6 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Tests.Audit;
-using Blockchain.Web.Chains;
+using Blockchain.WebUi.Chains;
 
 namespace Blockchain.WebTests.Chains;
 

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Blockchain.Core.Bytes;
 using Blockchain.Tests.Audit;
-using Blockchain.Web;
-using Blockchain.Web.Chains;
+using Blockchain.WebUi;
+using Blockchain.WebUi.Chains;
 
 namespace Blockchain.WebTests.Chains;
 

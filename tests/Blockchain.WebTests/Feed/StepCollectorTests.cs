@@ -1,6 +1,6 @@
-using Blockchain.Host.Http;
-using Blockchain.Web.Feed;
+using Blockchain.Infrastructure.Http;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi.Feed;
 
 namespace Blockchain.WebTests.Feed;
 

@@ -1,6 +1,6 @@
 using System.IO.Pipelines;
 using System.Text;
-using Blockchain.Web.Feed;
+using Blockchain.WebUi.Feed;
 
 namespace Blockchain.WebTests.Feed;
 

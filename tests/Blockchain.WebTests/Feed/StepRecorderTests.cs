@@ -1,5 +1,5 @@
 using Blockchain.Core.Bytes;
-using Blockchain.Web.Feed;
+using Blockchain.WebUi.Feed;
 
 namespace Blockchain.WebTests.Feed;
 

@@ -1,4 +1,4 @@
-using Blockchain.Web.Feed;
+using Blockchain.WebUi.Feed;
 
 namespace Blockchain.WebTests.Feed;
 

@@ -1,9 +1,9 @@
 using System.Net;
-using Blockchain.Host.Http;
-using Blockchain.Web;
-using Blockchain.Web.Feed;
-using Blockchain.Web.Lectures;
+using Blockchain.Infrastructure.Http;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
+using Blockchain.WebUi.Feed;
+using Blockchain.WebUi.Lectures;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Blockchain.WebTests.Lectures;

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Blockchain.Host.Http;
-using Blockchain.Web.Lectures;
+using Blockchain.Infrastructure.Http;
+using Blockchain.WebUi.Lectures;
 
 namespace Blockchain.WebTests.Lectures;
 

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
-using Blockchain.Host.Http;
-using Blockchain.Web;
-using Blockchain.Web.Lectures;
+using Blockchain.Infrastructure.Http;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
+using Blockchain.WebUi.Lectures;
 using Microsoft.AspNetCore.Builder;
 
 namespace Blockchain.WebTests.Lectures;

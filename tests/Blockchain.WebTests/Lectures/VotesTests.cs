@@ -1,5 +1,5 @@
-using Blockchain.Host.Http;
-using Blockchain.Web.Lectures;
+using Blockchain.Infrastructure.Http;
+using Blockchain.WebUi.Lectures;
 
 namespace Blockchain.WebTests.Lectures;
 

@@ -1,6 +1,6 @@
 using Blockchain.Open.Node.Http;
-using Blockchain.Web;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
 
 namespace Blockchain.WebTests.Nodes;
 

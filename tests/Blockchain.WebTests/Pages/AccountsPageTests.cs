@@ -1,5 +1,5 @@
-using Blockchain.Web;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
 using Deque.AxeCore.Playwright;
 using Microsoft.Playwright;
 

@@ -1,11 +1,11 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Core.Tracing;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Simulator.Lessons;
-using Blockchain.Web;
-using Blockchain.Web.Export;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
+using Blockchain.WebUi.Export;
 using Microsoft.Playwright;
 
 namespace Blockchain.WebTests.Pages;

@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Tests;
-using Blockchain.Web;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
 using Microsoft.Playwright;
 
 namespace Blockchain.WebTests.Pages;

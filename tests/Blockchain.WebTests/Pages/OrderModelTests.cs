@@ -9,7 +9,7 @@ public sealed class OrderModelTests(Chromium browser)
     private const int Seeds = 200;
 
     private static readonly string[] Folders =
-        ["src/Blockchain.Web/wwwroot", "src/Blockchain.Browser/wwwroot", "tests/Blockchain.WebTests/Pages"];
+        ["src/Blockchain.Pages/wwwroot", "src/Blockchain.Browser/wwwroot", "tests/Blockchain.WebTests/Pages"];
 
     [BrowserFact]
     public async Task Nothing_is_paid_twice_and_no_status_is_false_under_seeded_faults()

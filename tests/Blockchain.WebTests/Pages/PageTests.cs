@@ -1,7 +1,7 @@
 using Blockchain.Open.Node.Http;
 using Blockchain.Tests;
-using Blockchain.Web;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
 using Deque.AxeCore.Commons;
 using Deque.AxeCore.Playwright;
 using Microsoft.Playwright;

@@ -1,6 +1,6 @@
 using System.Net;
-using Blockchain.Web;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
 
 namespace Blockchain.WebTests.Pages;
 

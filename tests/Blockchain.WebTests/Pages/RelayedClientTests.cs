@@ -1,6 +1,6 @@
-using Blockchain.Host.Http;
-using Blockchain.Web;
+using Blockchain.Infrastructure.Http;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
 using Microsoft.Playwright;
 
 namespace Blockchain.WebTests.Pages;

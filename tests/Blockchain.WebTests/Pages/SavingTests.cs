@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Blockchain.Web;
-using Blockchain.Web.Feed;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
+using Blockchain.WebUi.Feed;
 using Microsoft.Playwright;
 
 namespace Blockchain.WebTests.Pages;

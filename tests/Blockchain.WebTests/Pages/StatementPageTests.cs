@@ -1,5 +1,5 @@
-using Blockchain.Web;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
 using Microsoft.Playwright;
 
 namespace Blockchain.WebTests.Pages;

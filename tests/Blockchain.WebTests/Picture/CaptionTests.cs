@@ -1,9 +1,9 @@
 using Blockchain.Simulator.Lessons;
 using Blockchain.Simulator.Worlds;
 using Blockchain.Tests;
-using Blockchain.Web;
-using Blockchain.Web.Worlds;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
+using Blockchain.WebUi.Worlds;
 
 namespace Blockchain.WebTests.Picture;
 

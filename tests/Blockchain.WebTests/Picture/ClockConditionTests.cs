@@ -1,15 +1,16 @@
 using Blockchain.Client.Lectures;
 using Blockchain.Core.Tracing;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Simulator.Lessons;
 using Blockchain.Simulator.Recordings;
 using Blockchain.Simulator.Worlds;
 using Blockchain.Tests;
-using Blockchain.Web;
-using Blockchain.Web.Feed;
-using Blockchain.Web.Lectures;
-using Blockchain.Web.Worlds;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
+using Blockchain.WebUi.Feed;
+using Blockchain.WebUi.Lectures;
+using Blockchain.WebUi.Worlds;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Blockchain.WebTests.Picture;

@@ -1,8 +1,8 @@
 using Blockchain.Simulator.Lessons;
 using Blockchain.Tests;
-using Blockchain.Web;
-using Blockchain.Web.Export;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
+using Blockchain.WebUi.Export;
 using Microsoft.Playwright;
 
 namespace Blockchain.WebTests.Picture;

@@ -1,6 +1,6 @@
 using Blockchain.Tests;
-using Blockchain.Web;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
 using Microsoft.Playwright;
 
 namespace Blockchain.WebTests.Picture;

@@ -1,7 +1,7 @@
 using Blockchain.Simulator.Lessons;
 using Blockchain.Tests;
-using Blockchain.Web;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
 
 namespace Blockchain.WebTests.Picture;
 

@@ -4,8 +4,8 @@ using Blockchain.Core;
 using Blockchain.Simulator.Soak;
 using Blockchain.Simulator.Worlds;
 using Blockchain.Tests;
-using Blockchain.Web;
 using Blockchain.WebTests.Support;
+using Blockchain.WebUi;
 
 namespace Blockchain.WebTests.Picture;
 

@@ -1,4 +1,4 @@
-using Blockchain.Web.Processes;
+using Blockchain.WebUi.Processes;
 
 namespace Blockchain.WebTests.Support;
 

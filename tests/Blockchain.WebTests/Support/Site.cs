@@ -1,5 +1,5 @@
 using System.Net;
-using Blockchain.Web;
+using Blockchain.WebUi;
 
 namespace Blockchain.WebTests.Support;
 

@@ -1,4 +1,4 @@
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>
 /// The catch-up-first rule: tells from a client's reports on one link whether it has a long download ahead. Every

@@ -1,7 +1,7 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>What all parts of a <see cref="BankProcess"/> share: the ledger, the time, and the outputs of the current
 /// step.</summary>

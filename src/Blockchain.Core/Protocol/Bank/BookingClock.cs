@@ -1,6 +1,6 @@
 using Blockchain.Core.Ledger;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>
 /// The booking-time rule: chooses the time of the bank's next block. Booking times never go backwards, so one block

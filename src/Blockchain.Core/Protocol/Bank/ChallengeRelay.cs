@@ -1,6 +1,7 @@
 using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol.Client;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>The bank's part in <see cref="CrossCheck"/>: passes each client's challenges to the other connected clients
 /// in turn, and their answers back.</summary>

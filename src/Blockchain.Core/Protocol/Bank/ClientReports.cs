@@ -1,7 +1,7 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>Which clients have reported since the bank started, and how much time the others have had.</summary>
 /// <remarks>A client has reported once it has said hello on a new link. A join does not count, because it may have been

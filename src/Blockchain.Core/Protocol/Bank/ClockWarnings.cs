@@ -1,6 +1,6 @@
 using Blockchain.Core.Ledger;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>Tells the operator what <see cref="BookingClock"/> has found wrong.</summary>
 internal sealed class ClockWarnings(BookingClock clock, LedgerState ledger)

@@ -2,7 +2,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>Tracks how much of the bank's ledger is on disk, and tells the clients with DURABLE and signed checkpoints.
 /// </summary>

@@ -1,4 +1,4 @@
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>Decides when the bank considers a member failed (the silence rule). Its timeouts grow while heartbeats from
 /// several clients arrive late, which indicates overload rather than failure. Sleep is not overload: it is a single

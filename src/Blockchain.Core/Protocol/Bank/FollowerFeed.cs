@@ -1,7 +1,7 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>Keeps the followers informed, at a cost that does not depend on the number of transfers. They get only the
 /// latest head, checkpoint and view, a few times a second, and fetch the blocks themselves.</summary>

@@ -1,7 +1,7 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>The followers that enter and leave the lock group with the next view.</summary>
 internal sealed record RoundPlan(IReadOnlyList<BankInput.Join> Entering, IReadOnlyList<int> Leaving);

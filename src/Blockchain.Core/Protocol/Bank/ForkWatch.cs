@@ -2,7 +2,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>Decides what an authentic checkpoint proves: missing blocks, a new fork, or a fork that the operator has
 /// resolved. The evidence goes into the policy, so it survives a restart.</summary>

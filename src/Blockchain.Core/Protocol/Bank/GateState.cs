@@ -1,4 +1,4 @@
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>Whether the bank may append blocks of its own, and if not, why.</summary>
 public enum GateState

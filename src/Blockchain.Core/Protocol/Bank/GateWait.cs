@@ -1,6 +1,6 @@
 using Blockchain.Core.Ledger;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>One of the states in which the <see cref="WriteGate"/> waits for clients, with its exit condition.
 /// </summary>

@@ -1,6 +1,6 @@
 using Blockchain.Core.Ledger;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>For pipelining, holds the requests that were sent ahead, each until the bank has applied its predecessor.
 /// There is at most one per member, and a new view voids them all.</summary>

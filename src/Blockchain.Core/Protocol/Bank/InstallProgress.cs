@@ -1,6 +1,6 @@
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>Tells from a client's heartbeats whether it is catching up. Every transfer needs a reply from every
 /// member, so one that never installs the view blocks them all.</summary>

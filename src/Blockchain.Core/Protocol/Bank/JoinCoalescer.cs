@@ -1,4 +1,4 @@
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>Makes clients that arrive together share a view, because each view makes every member fetch blocks and
 /// repeat its request. A client that arrives alone is never delayed.</summary>

@@ -1,7 +1,7 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>The joins that wait for a view, one per key.</summary>
 internal sealed class JoinQueue(BankContext context)

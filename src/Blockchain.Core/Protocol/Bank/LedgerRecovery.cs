@@ -2,7 +2,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>What a page of fetched blocks achieved.</summary>
 internal enum RecoveryProgress

@@ -2,7 +2,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>The view and silence rules: collects joins, departures, key rotations and the operator's orders, and
 /// appends the view that <see cref="ViewPlanner"/> makes of them. One view at a time is on its way to the disk, and

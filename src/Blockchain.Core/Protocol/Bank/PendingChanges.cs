@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>An account's new key that waits for a view.</summary>
 /// <param name="Retiring">The key that the account had when this one was accepted.</param>

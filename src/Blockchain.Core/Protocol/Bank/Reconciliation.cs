@@ -2,7 +2,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>The lost-blocks rule: compares what clients hold with the ledger. A contradiction raises the alarm.
 /// Otherwise the <see cref="WriteGate"/> stays closed while <see cref="LedgerRecovery"/> fetches what a restored copy

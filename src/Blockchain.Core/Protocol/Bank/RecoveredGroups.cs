@@ -2,7 +2,7 @@ using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>Splits recovered blocks into requests and view changes, and checks each as a whole before any of it is
 /// appended, because the ledger cannot undo a block. A check returns the reason for a refusal, or null.</summary>

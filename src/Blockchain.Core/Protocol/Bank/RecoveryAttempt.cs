@@ -1,7 +1,7 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>One download of missing blocks from one client. It is discarded when it ends or fails.</summary>
 internal abstract class RecoveryAttempt(RecoverySource source, LedgerState ledger)

@@ -2,7 +2,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>A client that may hold blocks that the ledger lacks.</summary>
 internal sealed record RecoverySource(int Client, PublicKey Key, BlockRef? Checkpoint)

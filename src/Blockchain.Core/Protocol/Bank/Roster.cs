@@ -1,4 +1,4 @@
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>The clients that the bank has heard of since it started.</summary>
 internal sealed class Roster(BankContext context)

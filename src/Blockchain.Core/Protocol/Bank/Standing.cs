@@ -1,7 +1,7 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>Where a follower stands with the lock group, as the bank sees it.</summary>
 internal enum FollowerState

@@ -1,4 +1,4 @@
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>The bounded-waiting rule: every view voids the requests in flight, so joins may interrupt waiting members
 /// only rarely. Leaves are never delayed, but a client must join before it can leave again.</summary>

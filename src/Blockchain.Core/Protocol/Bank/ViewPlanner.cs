@@ -1,7 +1,7 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>The next view change.</summary>
 /// <param name="Members">Ascending.</param>

@@ -2,7 +2,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>Announces each view once it is durable, and answers the joins that were waiting for it.</summary>
 internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLog log, JoinCoalescer coalescer)

@@ -1,6 +1,6 @@
 using Blockchain.Core.Bytes;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Bank;
 
 /// <summary>
 /// Decides when a bank that started on a stored ledger may append to it (the lost-blocks rule). The ledger may lack

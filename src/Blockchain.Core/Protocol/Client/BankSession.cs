@@ -1,6 +1,6 @@
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>A client's side of its link to the bank: the hello, the heartbeats, and redialing a silent bank.</summary>
 internal sealed class BankSession(ClientContext context, BankMonitor monitor, Replica replica, Enrollment enrollment)

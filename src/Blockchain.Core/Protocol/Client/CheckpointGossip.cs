@@ -1,7 +1,7 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>The heads rule: shows this client's checkpoint to other clients, so that a bank cannot keep two ledgers
 /// unnoticed. A member uses its links. A follower has none, and calls one client at a time.</summary>

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>What a client needs to compare its chain with others' through the bank.</summary>
 /// <param name="Seed">Random, secret, and new for each start. The nonces are derived from it.</param>

@@ -1,9 +1,9 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Exclusion;
 using Blockchain.Core.Messages;
-using static Blockchain.Core.Protocol.EnrollmentState;
+using static Blockchain.Core.Protocol.Client.EnrollmentState;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>Takes a client into and out of the lock group (the view, install and rejoin rules). It joins, installs each
 /// view with a new <see cref="LockSession"/>, and leaves. A follower is in the group only while it has something to

@@ -1,7 +1,7 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>Where a client stands with the lock group, with the data that exists only in that state.</summary>
 /// <param name="JoinedEpoch">The view that last admitted this incarnation. While it is null, the client ignores every

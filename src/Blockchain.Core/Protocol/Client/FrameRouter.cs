@@ -3,7 +3,7 @@ using Blockchain.Core.Exclusion;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>Passes peers' frames to the <see cref="LockSession"/> of their view, in order and once each. It holds back
 /// those of a later view, and rejects what no correct member sends.</summary>

@@ -1,7 +1,7 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>Checks the bank's unsigned answer to a join against the chain, as far as that has settled.</summary>
 internal static class JoinClaim

@@ -1,6 +1,6 @@
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>Sends a client's joins, one at a time. A follower asks for the lock group on its link, where it can wait
 /// without a timeout. Every other join goes over HTTP, as does the first after a lost link or a refusal: that join can

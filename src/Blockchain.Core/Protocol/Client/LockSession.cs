@@ -3,7 +3,7 @@ using Blockchain.Core.Exclusion;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>
 /// Lamport's mutual exclusion for one member in one view. The rule numbers are those of his paper ("Time, Clocks, and

@@ -2,7 +2,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>Gets the bank's signature for the pages of a long download, so that they settle and are stored before the
 /// last one arrives. Such a checkpoint says nothing about where the bank's ledger ends.</summary>

@@ -2,7 +2,7 @@ using Blockchain.Core.Exclusion;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>
 /// Once every other member has sent a later timestamp, no earlier request can arrive, so a request's place in the order

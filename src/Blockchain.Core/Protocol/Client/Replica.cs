@@ -2,7 +2,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>A client's copy of the ledger. It fetches missing blocks, verifies and settles those that are durable at
 /// the bank, keeps the bank's checkpoints, and raises the alarm on a contradiction. It needs no view.</summary>

@@ -1,7 +1,7 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>Ends a download that the bank's answers do not advance. Either the settled blocks belong to another
 /// history, or the bank has lost the block that the download must reach. Telling which needs no view, link or

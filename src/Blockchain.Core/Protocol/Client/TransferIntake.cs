@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 
-namespace Blockchain.Core.Protocol;
+namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>Validates and accepts the user's transfers, and reports what becomes of each.</summary>
 internal sealed class TransferIntake

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
-using Blockchain.Commands.Json;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Commands.Json;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Node.Http;

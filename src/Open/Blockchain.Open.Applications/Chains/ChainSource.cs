@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
-using Blockchain.Commands.Json;
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Commands.Json;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Node.Http;

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Node.Http;
 

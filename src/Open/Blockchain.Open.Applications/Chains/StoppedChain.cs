@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Node.Store;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Blockchain.Commands.Processes;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Applications.Watch;
 using Blockchain.Open.Node.Http;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Watch;
 using Blockchain.Open.Node.Http;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Applications.Watch;
 
 namespace Blockchain.Open.Applications.Demo;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Applications.Watch;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Node.Http;

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
-using Blockchain.Commands.Processes;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Applications.Oracle;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Proof;

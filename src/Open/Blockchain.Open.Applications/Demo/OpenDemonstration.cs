@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Blockchain.Commands.Processes;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Node.Http;
 

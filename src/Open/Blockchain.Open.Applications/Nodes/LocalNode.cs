@@ -1,7 +1,8 @@
 using System.Threading.Channels;
-using Blockchain.Host;
-using Blockchain.Host.Http;
-using Blockchain.Host.Loop;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Loop;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Node;
 using Blockchain.Open.Node.Http;
@@ -58,7 +59,7 @@ internal sealed class LocalNode : IAsyncDisposable
     /// <param name="holdsEvents">Whether the caller reads <see cref="HeldEvents"/>.</param>
     /// <exception cref="OptionsValidationException">The options are wrong.</exception>
     /// <exception cref="ListenFaultException">The address cannot be listened on.</exception>
-    /// <exception cref="Blockchain.Host.Files.StoreFaultException">The data folder cannot be used.</exception>
+    /// <exception cref="Infrastructure.Files.StoreFaultException">The data folder cannot be used.</exception>
     public static async Task<LocalNode> StartAsync(
         NodeOptions options,
         NodeChoices choices,

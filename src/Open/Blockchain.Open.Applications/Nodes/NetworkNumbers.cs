@@ -1,6 +1,6 @@
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Node;

@@ -1,4 +1,4 @@
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Node;

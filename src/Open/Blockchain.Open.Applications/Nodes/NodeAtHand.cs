@@ -1,4 +1,4 @@
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Open.Applications.Nodes;
 

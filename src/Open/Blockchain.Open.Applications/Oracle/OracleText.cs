@@ -1,5 +1,5 @@
 using System.Globalization;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Transactions;

@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
-using Blockchain.Commands;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Transactions;
 

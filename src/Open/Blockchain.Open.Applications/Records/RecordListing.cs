@@ -1,4 +1,4 @@
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Node;
 using Blockchain.Open.Node.Http;
 using Blockchain.Records;

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Blockchain.Commands;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands;
+using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Open.Applications.Verbs;
 

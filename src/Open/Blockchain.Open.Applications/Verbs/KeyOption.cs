@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Blockchain.Commands;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Node.Http;
 
 namespace Blockchain.Open.Applications.Verbs;

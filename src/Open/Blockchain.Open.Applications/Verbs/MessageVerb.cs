@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Text.Json;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Records;
 using Blockchain.Open.Applications.Wallet;
 

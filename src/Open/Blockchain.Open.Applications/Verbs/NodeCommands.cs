@@ -1,6 +1,6 @@
-using Blockchain.Commands;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Applications.Nodes;
 
 namespace Blockchain.Open.Applications.Verbs;

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Net;
-using Blockchain.Commands.Settings;
+using Blockchain.Hosting.Commands.Settings;
 using Blockchain.Open.Applications.Nodes;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Proof;

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.Globalization;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Hosting.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Applications.Demo;
 using Blockchain.Open.Applications.Voting;
 using Blockchain.Open.Applications.Wallet;

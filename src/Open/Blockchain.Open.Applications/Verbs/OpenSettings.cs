@@ -1,7 +1,7 @@
 using System.CommandLine;
-using Blockchain.Commands.Settings;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Nodes;
 using Blockchain.Open.Core;
 

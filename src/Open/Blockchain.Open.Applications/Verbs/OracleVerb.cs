@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
-using Blockchain.Commands;
-using Blockchain.Commands.Processes;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Oracle;
 using Blockchain.Open.Applications.Wallet;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
 using Blockchain.Open.Applications.Records;
 using Blockchain.Open.Applications.Wallet;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
 using Blockchain.Open.Applications.Wallet;
 
 namespace Blockchain.Open.Applications.Verbs;
@@ -22,7 +22,7 @@ internal sealed class Signer
     public string? Data(VerbContext context) => context.Settings.Read(_data);
 
     /// <summary>Opens the key.</summary>
-    /// <exception cref="Host.CliException">There is no such wallet, or the passphrase is wrong.</exception>
+    /// <exception cref="Infrastructure.CliException">There is no such wallet, or the passphrase is wrong.</exception>
     public OwnerKey Open(VerbContext context)
     {
         string name = context.Settings.Read(_wallet)!;

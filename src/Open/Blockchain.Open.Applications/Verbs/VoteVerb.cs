@@ -1,9 +1,10 @@
 using System.CommandLine;
 using System.Globalization;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Hosting.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Applications.Nodes;
 using Blockchain.Open.Applications.Voting;
 using Blockchain.Open.Applications.Wallet;

@@ -1,8 +1,8 @@
 using System.CommandLine;
-using Blockchain.Commands;
-using Blockchain.Commands.Processes;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
+using Blockchain.Hosting.Commands;
+using Blockchain.Hosting.Commands.Processes;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Applications.Watch;
 

@@ -1,4 +1,4 @@
-using Blockchain.Commands;
+using Blockchain.Infrastructure.Errors;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Transactions;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Node.Http;

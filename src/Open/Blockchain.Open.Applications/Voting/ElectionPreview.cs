@@ -1,5 +1,5 @@
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Applications.Watch;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Transactions;

@@ -1,7 +1,7 @@
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Applications.Nodes;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Chain;

@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Transactions;
 using Blockchain.Open.Node.Http;

@@ -1,5 +1,5 @@
 using System.Threading.Channels;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Terminal;
 
 namespace Blockchain.Open.Applications.Voting;
 

@@ -1,8 +1,8 @@
-using Blockchain.Commands;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Node.Http;
 

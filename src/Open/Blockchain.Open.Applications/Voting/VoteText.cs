@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
-using Blockchain.Commands;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Applications.Watch;
 using Blockchain.Open.Node.Http;

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Wallet;
 
 namespace Blockchain.Open.Applications.Voting;

@@ -1,6 +1,6 @@
-using Blockchain.Commands;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
 using Blockchain.Open.Node.Http;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
 

@@ -1,5 +1,5 @@
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Applications.Nodes;
 using Blockchain.Open.Node.Http;
 

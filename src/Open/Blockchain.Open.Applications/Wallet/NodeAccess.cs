@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;

@@ -1,9 +1,9 @@
 using System.Diagnostics;
-using Blockchain.Commands;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
 using Blockchain.Open.Node.Http;

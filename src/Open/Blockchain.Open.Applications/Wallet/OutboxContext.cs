@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
-using Blockchain.Commands;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
 

@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Node.Keys;
 
 namespace Blockchain.Open.Applications.Wallet;

@@ -1,7 +1,7 @@
 using System.Text;
-using Blockchain.Commands.Settings;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Commands.Settings;
+using Blockchain.Hosting.Terminal;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Open.Applications.Wallet;
 

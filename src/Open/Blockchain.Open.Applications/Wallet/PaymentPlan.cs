@@ -1,4 +1,4 @@
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Transactions;
 using Blockchain.Open.Node.Http;

@@ -1,6 +1,6 @@
 using System.Text;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Terminal;
+using Blockchain.Infrastructure;
 
 namespace Blockchain.Open.Applications.Wallet;
 

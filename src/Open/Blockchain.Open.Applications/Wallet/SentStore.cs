@@ -1,7 +1,7 @@
 using System.Data;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
 using Microsoft.Data.Sqlite;

@@ -1,4 +1,4 @@
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Core.Transactions;
 using Blockchain.Open.Node.Http;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;

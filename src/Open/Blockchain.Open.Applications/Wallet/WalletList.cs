@@ -1,5 +1,5 @@
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Core.Transactions;
 
 namespace Blockchain.Open.Applications.Wallet;

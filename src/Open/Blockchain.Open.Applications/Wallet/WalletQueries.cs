@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Applications.Checks;
 using Blockchain.Open.Core.Transactions;
 using Blockchain.Open.Node.Http;

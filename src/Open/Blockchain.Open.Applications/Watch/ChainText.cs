@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using Blockchain.Host.Terminal;
+using Blockchain.Infrastructure.Text;
 using Blockchain.Open.Node.Http;
 
 namespace Blockchain.Open.Applications.Watch;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Threading.Channels;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Node.Http;
 

@@ -1,11 +1,12 @@
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Records;
 using Refit;
 
 namespace Blockchain.Open.Node.Http;
 
 /// <summary>
-/// A node of the open network over HTTP, one method per endpoint. All throw <see cref="Host.Http.ApiException"/>
+/// A node of the open network over HTTP, one method per endpoint. All throw
+/// <see cref="Infrastructure.Http.ApiException"/>
 /// when the answer is no or is not understood, and <see cref="HttpRequestException"/> when there is none.
 /// </summary>
 public interface INodeApi : IDisposable
@@ -75,7 +76,7 @@ public interface INodeApi : IDisposable
     Task<TransactionsDto> GetPendingAsync(CancellationToken cancellationToken);
 
     /// <summary>Hands a transaction over. When this returns, the node has it on disk. A refusal is an
-    /// <see cref="Host.Http.ApiException"/> of status 400 whose type names the rule that is broken.</summary>
+    /// <see cref="Infrastructure.Http.ApiException"/> of status 400 whose type names the rule that is broken.</summary>
     [Post(NodeRoutes.Transactions)]
     Task<SubmitAnswerDto> SubmitAsync([Body] SubmitBody body, CancellationToken cancellationToken);
 

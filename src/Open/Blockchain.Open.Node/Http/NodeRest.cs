@@ -1,4 +1,4 @@
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Open.Node.Http;
 

@@ -10,7 +10,7 @@ namespace Blockchain.Open.Node.Mining;
 /// release includes Blockchain.Open.NativeMiner as a library, built once for AVX2 and once for AVX-512. Both are in
 /// glibc-hwcaps folders, from which the dynamic loader picks the best one that the processor supports, if any.
 /// </remarks>
-internal static unsafe class FastestMiner
+public static unsafe class FastestMiner
 {
     private static readonly delegate* unmanaged<byte*, uint, uint, long> LibrarySearch =
         !RuntimeFeature.IsDynamicCodeCompiled && OperatingSystem.IsLinux()

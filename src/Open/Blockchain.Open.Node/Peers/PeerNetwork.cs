@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.WebSockets;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Links;
+using Blockchain.Infrastructure.Links;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Messages;
 using Blockchain.Open.Node.Addresses;

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Threading.Channels;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Files;
-using Blockchain.Host.Loop;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Loop;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Messages;
@@ -140,7 +140,7 @@ public sealed partial class NodeService
     internal int? TcpPort { get; set; }
 
     /// <summary>Whether a peer or tracker has led to a node that this one cannot join.</summary>
-    internal bool HasMismatch { get; set; }
+    public bool HasMismatch { get; set; }
 
     /// <summary>Reads the node's state on the loop.</summary>
     /// <param name="read">Takes a snapshot; must not keep what it was given.</param>

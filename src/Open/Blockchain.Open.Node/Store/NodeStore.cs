@@ -1,5 +1,6 @@
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Sqlite;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
@@ -148,7 +149,7 @@ public sealed class NodeStore : INodeStore
 
     /// <summary>Lets the next <see cref="Open"/> claim a store without blocks for another network.</summary>
     /// <returns>The pending transactions that this discards. Only messages are valid on every network.</returns>
-    internal TransactionId[] ForgetNetwork()
+    public TransactionId[] ForgetNetwork()
     {
         TransactionId[] discarded =
             [.. ReadTransactions().Where(each => each is not Transaction.Message).Select(each => each.Id)];

@@ -1,5 +1,5 @@
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Node;
 using Blockchain.Open.Core.Proof;

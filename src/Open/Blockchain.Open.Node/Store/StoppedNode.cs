@@ -1,5 +1,6 @@
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Sqlite;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;
 using Microsoft.Data.Sqlite;

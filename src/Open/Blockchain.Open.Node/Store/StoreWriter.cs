@@ -1,4 +1,4 @@
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;
 

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Core.Transactions;
 using Blockchain.Open.Node.Keys;
 using Blockchain.Open.Node.Service;

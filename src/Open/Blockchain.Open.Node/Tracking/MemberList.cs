@@ -1,5 +1,5 @@
 using System.Net;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
 
 namespace Blockchain.Open.Node.Tracking;
 

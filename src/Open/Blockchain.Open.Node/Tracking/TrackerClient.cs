@@ -1,5 +1,5 @@
 using System.Net.WebSockets;
-using Blockchain.Host.Links;
+using Blockchain.Infrastructure.Links;
 using Blockchain.Open.Node.Addresses;
 using Blockchain.Open.Node.Http;
 using Microsoft.Extensions.Logging;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.WebSockets;
-using Blockchain.Host.Links;
+using Blockchain.Infrastructure.Links;
 using Blockchain.Open.Node.Addresses;
 using Blockchain.Open.Node.Http;
 using Microsoft.Extensions.Logging;

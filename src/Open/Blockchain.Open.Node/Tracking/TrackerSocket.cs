@@ -1,6 +1,6 @@
 using System.Net.WebSockets;
 using System.Text.Json;
-using Blockchain.Host.Links;
+using Blockchain.Infrastructure.Links;
 using Blockchain.Open.Node.Http;
 
 namespace Blockchain.Open.Node.Tracking;

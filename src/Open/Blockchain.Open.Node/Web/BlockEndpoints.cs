@@ -1,5 +1,5 @@
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Node;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Node;

@@ -7,7 +7,7 @@ namespace Blockchain.Open.Node.Web;
 
 /// <summary>A node is ready when it has the best chain that it knows of, can hear of a better one, and agrees with the
 /// others on the time. It is asked on its loop, so that a loop that hangs is not called healthy.</summary>
-internal sealed class NodeHealth(NodeService service) : IHealthCheck
+public sealed class NodeHealth(NodeService service) : IHealthCheck
 {
     /// <inheritdoc/>
     public async Task<HealthCheckResult> CheckHealthAsync(

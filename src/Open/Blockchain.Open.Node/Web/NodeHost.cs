@@ -1,8 +1,9 @@
 using System.Diagnostics.Metrics;
 using System.Net;
-using Blockchain.Host;
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Node.Addresses;
 using Blockchain.Open.Node.Keys;
@@ -49,7 +50,7 @@ public sealed class NodeHost : LoopHost
     public int? TcpPort => Service.TcpPort;
 
     /// <summary>Whether <see cref="CutOff"/> is in effect.</summary>
-    internal bool IsCutOff => _peers.IsCutOff;
+    public bool IsCutOff => _peers.IsCutOff;
 
     /// <summary>Opens the store and prepares everything; nothing listens yet.</summary>
     /// <param name="configureLogging">Says where logs go; null for nowhere.</param>
@@ -134,7 +135,7 @@ public sealed class NodeHost : LoopHost
     }
 
     // Empty when nobody else can reach it by what is known.
-    internal string ReachedAt()
+    public string ReachedAt()
     {
         bool isAnywhere = IPAddress.TryParse(Address.Host.Trim('[', ']'), out IPAddress? address)
             && (address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any));

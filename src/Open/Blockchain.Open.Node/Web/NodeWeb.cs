@@ -1,5 +1,6 @@
 using System.Net;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Node.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

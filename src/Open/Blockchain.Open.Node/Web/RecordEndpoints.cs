@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;

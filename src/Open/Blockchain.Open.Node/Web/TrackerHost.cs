@@ -1,7 +1,8 @@
 using System.Diagnostics.Metrics;
 using System.Net.WebSockets;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Node.Http;
 using Blockchain.Open.Node.Tracking;
 using Microsoft.AspNetCore.Builder;

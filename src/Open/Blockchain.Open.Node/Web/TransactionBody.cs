@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Http;
+using Blockchain.Hosting.Http;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;

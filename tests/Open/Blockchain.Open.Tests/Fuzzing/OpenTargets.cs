@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Voting;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core;

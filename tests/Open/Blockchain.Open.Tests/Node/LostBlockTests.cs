@@ -1,4 +1,4 @@
-using Blockchain.Host.Loop;
+using Blockchain.Infrastructure.Loop;
 using Blockchain.Open.Applications.Watch;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Chain;

@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization.Metadata;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Open.Tests.Node;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.WebSockets;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Node;
 using Blockchain.Open.Node.Http;
 using Blockchain.Open.Node.Web;

@@ -4,6 +4,7 @@ using Blockchain.Records;
 using Blockchain.Tests.Terminal;
 using Refit;
 using Record = Blockchain.Records.Record;
+using WriteOutcome = Blockchain.Infrastructure.WriteOutcome;
 
 namespace Blockchain.Open.Tests.Node;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Messages;
 using Blockchain.Open.Core.Proof;

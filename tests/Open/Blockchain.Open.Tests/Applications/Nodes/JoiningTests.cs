@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Nodes;
 using Blockchain.Open.Applications.Voting;
 using Blockchain.Open.Applications.Wallet;

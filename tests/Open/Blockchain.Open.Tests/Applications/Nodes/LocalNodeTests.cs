@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Blockchain.Commands.Settings;
+using Blockchain.Hosting.Commands.Settings;
 using Blockchain.Open.Applications.Nodes;
 using Blockchain.Open.Applications.Verbs;
 using Blockchain.Open.Core.Chain;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using Blockchain.Commands;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
 using Blockchain.Open.Applications.Records;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Transactions;

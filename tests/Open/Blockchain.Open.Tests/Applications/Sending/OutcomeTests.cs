@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Oracle;
 using Blockchain.Open.Applications.Voting;
 using Blockchain.Open.Applications.Wallet;

@@ -1,4 +1,5 @@
-using Blockchain.Host.Files;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Tests.Terminal;
 
 namespace Blockchain.Open.Tests.Applications.Sending;

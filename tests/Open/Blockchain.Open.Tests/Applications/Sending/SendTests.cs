@@ -1,5 +1,6 @@
-using Blockchain.Host.Files;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Files;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core;
 using Blockchain.Open.Tests.Node;

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Voting;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Proof;

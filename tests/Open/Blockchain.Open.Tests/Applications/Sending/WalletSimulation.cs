@@ -1,5 +1,5 @@
-using Blockchain.Commands;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
 using Blockchain.Open.Applications.Voting;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Proof;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Applications;
 using Blockchain.Open.Applications.Checks;
 using Blockchain.Open.Applications.Records;

@@ -1,4 +1,4 @@
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Nodes;
 using Blockchain.Open.Applications.Voting;
 using Blockchain.Open.Applications.Wallet;

@@ -1,5 +1,5 @@
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Tests;
 

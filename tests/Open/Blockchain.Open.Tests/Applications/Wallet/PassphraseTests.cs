@@ -1,5 +1,5 @@
-using Blockchain.Host;
-using Blockchain.Host.Terminal;
+using Blockchain.Hosting.Terminal;
+using Blockchain.Infrastructure;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Tests;
 

@@ -1,7 +1,7 @@
-using Blockchain.Commands;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
-using Blockchain.Host.Http;
+using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Errors;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Transactions;

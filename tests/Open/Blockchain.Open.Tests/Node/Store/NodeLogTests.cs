@@ -1,5 +1,6 @@
 using System.Diagnostics;
-using Blockchain.Host.Files;
+using Blockchain.Hosting.Sqlite;
+using Blockchain.Infrastructure.Files;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;

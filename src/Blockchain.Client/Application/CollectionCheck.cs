@@ -1,0 +1,225 @@
+using Blockchain.Client.Files;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Infrastructure.Text;
+
+namespace Blockchain.Client.Application;
+
+/// <summary>Finds the collections that cannot or must not be made now. Use it within one turn of the event loop.
+/// </summary>
+internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions, IdempotencyResolver keys)
+{
+    private readonly Dictionary<int, Dictionary<string, SentSince>> _sent = [];
+    private readonly Dictionary<int, ILookup<string, Transfer>> _failed = [];
+
+    private LedgerState Ledger => process.Ledger;
+
+    /// <summary>About rows that <see cref="Mark"/> has left ready.</summary>
+    public List<(int Line, string Text)> Notes { get; } = [];
+
+    /// <summary>Whether an order is a new collection with a key, or takes the key of an unpaid one.</summary>
+    public static bool Concerns(OrderCheck check, ClientProcess process) =>
+        check is { Key.State: KeyState.New, Rejection: null, Transfer: { PaymentKey: not "" and var key } transfer }
+            && (transfer.Terms is TransferTerms.Collection
+                || process.Ledger.Collections.FindFailure(process.Id, key) is not null);
+
+    public static Rejection Held(Transfer collection, string cause) => new(
+        RejectionCode.CollectionHeld,
+        $"{collection.PaymentKey} is held: {cause}. If that paid it, run 'owed forgive KEY', and collect any rest "
+            + "under a new key. If not, run 'collect --owed KEY'.");
+
+    /// <summary>Completes the check of a single order that this class <see cref="Concerns"/>.</summary>
+    /// <param name="isListRow">Whether a list's plan has already decided on any hold.</param>
+    public OrderCheck Review(OrderCheck check, bool isStrict, bool isListRow)
+    {
+        Transfer transfer = check.Transfer;
+        bool isCollection = transfer.Terms is TransferTerms.Collection;
+        check = isCollection ? check with { Warning = check.Warning ?? DescribeLookalike(transfer) } : check;
+        if (isListRow || FailureOf(transfer) is null)
+        {
+            return check;
+        }
+
+        string? sent = DescribeSent(transfer)?.Insert(0, "may have been paid by hand: ");
+        string[] doubts = [.. new[] { DescribeReplaced(transfer), sent }.OfType<string>()];
+        return check with
+        {
+            Rejection = FindObjection(transfer, isStrict),
+            HasDoubt = sent is not null && isCollection,
+            Warning = doubts is [] ? check.Warning : $"this {string.Join(", and ", doubts)}.",
+        };
+    }
+
+    /// <summary>Changes the status of a valid list's rows in place.</summary>
+    public void Mark(List<BatchItem> items, BatchOrder order)
+    {
+        for (int i = 0; i < items.Count; i++)
+        {
+            items[i] = items[i].Status switch
+            {
+                BatchStatus.Ready => order.IsCollection ? Screen(items[i], order) : NoteReplaced(items[i]),
+                BatchStatus.PaidBefore when order.IsCollection => NoteRefund(items[i]),
+                _ => items[i],
+            };
+        }
+
+        if (!order.IsCollection)
+        {
+            return;
+        }
+
+        int[] unpaid = [.. Enumerable.Range(0, items.Count).Where(i => items[i].Status == BatchStatus.Ready)];
+        foreach ((int i, Outcome outcome) in unpaid.Zip(Ledger.Preview([.. unpaid.Select(i => items[i].Transfer)])))
+        {
+            items[i] = outcome == Outcome.Success ? items[i] : Abort(items[i], outcome);
+            if (outcome == Outcome.Success && !order.OverridesHolds && DescribeSent(items[i].Transfer) is { } sent)
+            {
+                Notes.Add((items[i].Line, $"this row may be partly paid: {sent}."));
+            }
+        }
+    }
+
+    /// <summary>Programs retry single collections, so only a payment of exactly the amount, or of enough with the same
+    /// memo, holds one.</summary>
+    /// <param name="isStrict">Whether any transfer since it failed holds it.</param>
+    public string? FindSingleHold(Transfer collection, bool isStrict)
+    {
+        if (FindManualPayment(collection) is { } block)
+        {
+            return $"its amount was sent by hand, up to block {block}";
+        }
+
+        return isStrict ? DescribeSent(collection) : null;
+    }
+
+    public string? FindRowHold(Transfer row, BatchOrder order)
+    {
+        SentSince sent = SentSinceFailure(row);
+        bool isHeld = sent.Total > 0 && (order.IsStrict || (!order.OverridesHolds && MayBePaid(row, sent)));
+        return isHeld ? $"it may have been paid by the transfers up to block {sent.Latest}, {sent.Sum} in all" : null;
+    }
+
+    /// <summary>What the payer has sent since a collection failed; null for nothing.</summary>
+    public string? DescribeSent(Transfer collection) => SentSinceFailure(collection) is { Total: > 0 } sent
+        ? $"{Ledger.Find(collection.From)!.Name} has sent you {sent.Sum} since it failed"
+        : null;
+
+    private Rejection? FindObjection(Transfer collection, bool isStrict)
+    {
+        if (IsForgiven(collection))
+        {
+            return Rejection.Refused($"{collection.PaymentKey} was forgiven. 'collect --owed KEY' collects it anyway.");
+        }
+
+        return FindSingleHold(collection, isStrict) is { } cause ? Held(collection, cause) : null;
+    }
+
+    /// <summary>Names the other unpaid collection that has a transfer's key; null if there is none.</summary>
+    private string? DescribeReplaced(Transfer transfer) =>
+        FailureOf(transfer)?.Transfer is { } old && !IsRecorded(transfer) && !IsForgiven(old)
+            ? $"replaces the unpaid {old.Amount} from {Ledger.Find(old.From)!.Name} under this key"
+            : null;
+
+    /// <summary>A warning if a single collection's new key looks like that of an equal, unpaid one.</summary>
+    private string? DescribeLookalike(Transfer collection) => FindLookalike(collection, KeyLookalikes.Typed) is { } key
+        ? $"the key '{collection.PaymentKey}' resembles that of the unpaid row '{key}', but counts as a new key."
+        : null;
+
+    private BatchItem Screen(BatchItem item, BatchOrder order)
+    {
+        if (!order.OverridesHolds && IsForgiven(item.Transfer))
+        {
+            return item with { Status = BatchStatus.Forgiven };
+        }
+
+        if (FindRowHold(item.Transfer, order) is { } cause)
+        {
+            bool isPartial = FindRowHold(item.Transfer, order with { IsStrict = false }) is null;
+            item = item with { Status = BatchStatus.Held, Refusal = cause };
+            return item with { MayBePaidByHand = true, AwaitsAnswer = isPartial };
+        }
+
+        if (FindLookalike(item.Transfer, order.Lookalikes) is { } key)
+        {
+            string advice = FailureOf(item.Transfer) is null
+                ? $"; if it does not, {order.Lookalikes.Terms.AddAllowSimilar}"
+                : "";
+            return item with { Status = BatchStatus.Held, Refusal = $"it seems to repeat the row '{key}'{advice}" };
+        }
+
+        item = NoteReplaced(NoteSent(item));
+        return process.HasSuspendedPayer(item.Transfer)
+            ? Untracked(item with { Status = BatchStatus.Refused, Refusal = Wording.Of(SubmitFault.PayerSuspended) })
+            : item;
+    }
+
+    private BatchItem Abort(BatchItem item, Outcome outcome) =>
+        item with { Status = BatchStatus.Aborted, Outcome = outcome, RecordsFailure = !IsRecorded(item.Transfer) };
+
+    private BatchItem Untracked(BatchItem item) => IsRecorded(item.Transfer)
+        ? item
+        : item with { Note = "not recorded as owed; repeat this row later, unless it is paid by hand" };
+
+    private BatchItem NoteReplaced(BatchItem item) =>
+        DescribeReplaced(item.Transfer) is { } note ? item with { Note = note } : item;
+
+    private BatchItem NoteSent(BatchItem item) =>
+        DescribeSent(item.Transfer) is { } note ? item with { Note = note } : item;
+
+    private BatchItem NoteRefund(BatchItem item) =>
+        item.Transfer.Amount.Minor - Ledger.FindRefundable(item.Transfer.Id)?.Remaining.Minor is > 0 and long refunded
+            ? item with { Note = $"{new Money(refunded)} refunded{item.Note?.Insert(0, "; ")}" }
+            : item;
+
+    private FailedCollection? FailureOf(Transfer row) => Ledger.Collections.FindFailure(process.Id, row.PaymentKey);
+
+    private bool IsRecorded(Transfer row) => FailureOf(row)?.Transfer is { } old
+        && (old.From, old.Amount, old.Memo) == (row.From, row.Amount, row.Memo);
+
+    private bool IsForgiven(Transfer row) => decisions?.IsForgiven(Ledger.Find(row.From)!.Name, row.PaymentKey) == true;
+
+    /// <summary>The similar key of an equal collection: a paid one for a failed row, and a failed one for a new row.
+    /// </summary>
+    private string? FindLookalike(Transfer row, KeyLookalikes lookalikes)
+    {
+        if (lookalikes.Confirmed || Ledger.Collections.FindHistory(row.From, row.To) is not { } history)
+        {
+            return null;
+        }
+
+        if (!_failed.TryGetValue(row.From, out ILookup<string, Transfer>? failed))
+        {
+            _failed[row.From] = failed =
+                history.Failures.Select(each => each.Transfer).ToLookup(each => lookalikes.FormOf(each.PaymentKey));
+        }
+
+        string key = row.PaymentKey;
+        return (FailureOf(row) is null ? failed[lookalikes.FormOf(key)] : keys.Matching(key))
+            .Where(each => (each.From, each.Amount) == (row.From, row.Amount)).Select(each => each.PaymentKey)
+            .FirstOrDefault(other => KeyForms.Retyped(other) == KeyForms.Retyped(key)
+                || (lookalikes.FromCsv && KeyForms.IsResaved(other, key)));
+    }
+
+    // A list may have changed the row's amount since it failed.
+    private bool MayBePaid(Transfer row, SentSince sent) =>
+        sent.Covering(new Money(Math.Min(row.Amount.Minor, FailureOf(row)!.Transfer.Amount.Minor))) is not null;
+
+    private long? FindManualPayment(Transfer row) => FailureOf(row) is { } failure && failure.Transfer.From == row.From
+        && Ledger.Collections.FindHistory(row.From, row.To) is { } history
+            ? history.FindExactPayment(failure, row.Amount, Ledger)
+                ?? history.FindExactPayment(failure, failure.Transfer.Amount, Ledger)
+                ?? history.FindPaymentWithMemo(failure, row, Ledger, KeyForms.OfMemo)
+                ?? history.FindPaymentWithMemo(failure, failure.Transfer, Ledger, KeyForms.OfMemo)
+            : null;
+
+    private SentSince SentSinceFailure(Transfer row)
+    {
+        if (!_sent.TryGetValue(row.From, out Dictionary<string, SentSince>? byKey))
+        {
+            _sent[row.From] = byKey = Ledger.Collections.FindHistory(row.From, process.Id)?.SumTransfers(Ledger) ?? [];
+        }
+
+        return byKey.GetValueOrDefault(row.PaymentKey);
+    }
+}

@@ -1,0 +1,139 @@
+using Blockchain.Client.Files;
+using Blockchain.Client.Service;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol.Client;
+using Blockchain.Infrastructure.Http;
+
+namespace Blockchain.Client.Application;
+
+/// <summary>Lists, retries and forgives unpaid collections.</summary>
+public sealed class OwedOperations(IClientSession session)
+{
+    private long _seen;
+
+    private OwedFile Decisions => session.Owed ?? throw new NotSupportedException();
+
+    public Task<OwedAnswer> ReadAsync() => session.ReadAsync(Describe);
+
+    /// <summary>The same with only the claims and allowances that the payer should be told about.</summary>
+    public Task<OwedAnswer> ReadNoticesAsync() => session.ReadAsync(process => Notices(process, 0));
+
+    /// <summary>The notices that are new since the last call; null if there has been no collection since.</summary>
+    public Task<OwedAnswer?> TakeNoticesAsync() => session.ReadAsync(process =>
+    {
+        (long seen, _seen) = (_seen, process.Ledger.Collections.LastIndex);
+        return seen < _seen ? Notices(process, seen + 1) : null;
+    });
+
+    /// <summary>The open accounts whose allowances would not cover this account's last collection again.</summary>
+    public Task<Party[]> FindLowPayersAsync() => session.ReadAsync(process =>
+        FindLowPayers(process, 0).Select(Party.Of).ToArray());
+
+    /// <summary>How many of those the collector has not dismissed.</summary>
+    public Task<int> CountLowPayerNoticesAsync() => session.ReadAsync(process =>
+        FindLowPayers(process, session.Owed?.DismissedBefore ?? 0).Count());
+
+    public async Task DismissAsync() => Decisions.Dismiss(await session.ReadAsync(process => process.Ledger.Count));
+
+    /// <returns>Null once the decision is on disk.</returns>
+    public async Task<Rejection?> ForgiveAsync(string key)
+    {
+        using IDisposable held = await IdempotencyResolver.Of(session).Locks.AcquireAsync([key]);
+        (string? payer, bool isPending) = await session.ReadAsync(process => (
+            process.Ledger.Find(process.Ledger.Collections.FindFailure(process.Id, key)?.Transfer.From ?? 0)?.Name,
+            process.Pending.Any(each => each.PaymentKey == key)));
+        if (payer is null)
+        {
+            return NotOwed(key);
+        }
+
+        if (isPending)
+        {
+            return new Rejection(RejectionCode.TooLate, $"{key} is being collected. Cancel that transfer first.");
+        }
+
+        Decisions.Forgive(payer, key);
+        return null;
+    }
+
+    /// <summary>The list that retries what is owed.</summary>
+    /// <param name="key">One collection, which is made even if it is held or forgiven; null for all.</param>
+    /// <returns>Null if no collection has that key.</returns>
+    public async Task<BatchOrder?> PlanRetryAsync(string? key, bool dryRun, bool isStrict)
+    {
+        Transfer[] rows = await session.ReadAsync(process => FindRows(process, key));
+        if (key is not null && rows.Length == 0)
+        {
+            return null;
+        }
+
+        return new BatchOrder([.. rows.Select((row, index) =>
+            new BatchRow(index + 1, new TransferOrder($"{row.From}", row.Amount, row.Memo, row.PaymentKey)))])
+        {
+            IsCollection = true,
+            DryRun = dryRun,
+            OverridesHolds = key is not null,
+            IsStrict = isStrict,
+
+            // A spreadsheet may have reformatted the key before a later run collected the row.
+            Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: key is not null),
+        };
+    }
+
+    public static Rejection NotOwed(string key) =>
+        new(RejectionCode.NotFound, $"{Rejection.Excerpt(key)} is not the key of an unpaid collection.");
+
+    private static LowAllowance? FindLowAllowance(CollectionHistory history, LedgerState ledger)
+    {
+        (Money last, long block) = history.LastCollected;
+        Allowance allowance = ledger.Find(history.Payer)!.Mandate.Allowances.GetValueOrDefault(history.Collector);
+        return allowance.Collected.Minor > 0 && allowance.Remaining.Minor < last.Minor
+            ? new LowAllowance(ledger.Find(history.Collector)!.Name, $"{allowance.Remaining}", $"{last}", block)
+            : null;
+    }
+
+    private static IEnumerable<Account> FindLowPayers(ClientProcess process, long firstBlock) =>
+        process.Ledger.Collections.Histories
+            .Where(each => each.Collector == process.LastKnownId)
+            .Where(each => FindLowAllowance(each, process.Ledger)?.Block >= firstBlock)
+            .Select(each => process.Ledger.Find(each.Payer)!).Where(payer => !payer.IsClosed);
+
+    private Transfer[] FindRows(ClientProcess process, string? key)
+    {
+        CollectionIndex index = process.Ledger.Collections;
+        if (key is null)
+        {
+            int own = process.LastKnownId;
+            return [.. Describe(process).Owed.Select(row => index.FindFailure(own, row.Key)!.Transfer)];
+        }
+
+        Transfer? found = index.FindFailure(process.Id, key)?.Transfer ?? process.Ledger.FindPaid(process.Id, key);
+        return found is { Terms: TransferTerms.Collection } ? [found] : [];
+    }
+
+    private OwedAnswer Notices(ClientProcess process, long from)
+    {
+        long first = Math.Max(from, session.Owed?.DismissedBefore ?? 0);
+        OwedAnswer all = Describe(process);
+        return all with
+        {
+            Claims = Array.FindAll(all.Claims, each => each.Block >= first),
+            LowAllowances = Array.FindAll(all.LowAllowances, each => each.Block >= first),
+        };
+    }
+
+    private OwedAnswer Describe(ClientProcess process)
+    {
+        (LedgerState ledger, int own) = (process.Ledger, process.LastKnownId);
+        return new OwedAnswer(
+            "owed",
+            Array.FindAll(
+                OwedRow.All(ledger, each => each.Collector == own),
+                row => session.Owed?.IsForgiven(row.Payer, row.Key) != true),
+            OwedRow.All(ledger, each => each.Payer == own),
+            [
+                .. ledger.Collections.Histories.Where(each => each.Payer == own)
+                    .Select(each => FindLowAllowance(each, ledger)).OfType<LowAllowance>(),
+            ]);
+    }
+}

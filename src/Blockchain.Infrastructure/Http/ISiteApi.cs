@@ -1,0 +1,21 @@
+using System.Text.Json.Serialization;
+using Refit;
+
+namespace Blockchain.Infrastructure.Http;
+
+/// <summary>Tells an installed program where its bank's browser client is. This route is private to the program.
+/// </summary>
+public interface ISiteApi : IDisposable
+{
+    const string Route = "/page/site";
+
+    [Get(Route)]
+    Task<SiteDto> GetSiteAsync(CancellationToken cancellationToken);
+}
+
+/// <param name="Url">Where the bank's links lead; null if it has no web listener.</param>
+public sealed record SiteDto(Uri? Url);
+
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
+[JsonSerializable(typeof(SiteDto))]
+public sealed partial class SiteJson : JsonSerializerContext;
