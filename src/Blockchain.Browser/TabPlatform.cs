@@ -14,7 +14,7 @@ namespace Blockchain.Browser;
 internal sealed class TabPlatform(Uri bank, IFolderStore store, Action? onCurrent = null) : IPagePlatform
 {
     // A snapshot holds values as they lie in memory, so it fits only the code that wrote it: the same builds of Core,
-    // Shared and Portable.
+    // Infrastructure and Client.
     private static readonly string BuildId = string.Join(
         ' ', ProgramVersion.Current.Release, typeof(ProgramVersion).Module.ModuleVersionId,
         typeof(IFolderStore).Module.ModuleVersionId, typeof(ClientFolder).Module.ModuleVersionId);

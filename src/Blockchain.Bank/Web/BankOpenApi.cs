@@ -1,14 +1,18 @@
 using Blockchain.Hosting.Http;
 using Blockchain.Infrastructure.Http;
+using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.OpenApi;
 
 namespace Blockchain.Bank.Web;
 
-/// <summary>Adds the security schemes to the bank's OpenAPI document.</summary>
+/// <summary>Completes the bank's OpenAPI document.</summary>
 internal static class BankOpenApi
 {
     public static void Describe(OpenApiOptions options) => options.AddOperationTransformer((operation, context, _) =>
     {
+        // The generator would replace a route's summary, which is written for callers, with its handler's comment.
+        operation.Summary = context.Description.ActionDescriptor.EndpointMetadata
+            .OfType<IEndpointSummaryMetadata>().LastOrDefault()?.Summary ?? operation.Summary;
         string path = $"/{context.Description.RelativePath}";
         if (path.StartsWith("/admin/", StringComparison.Ordinal))
         {

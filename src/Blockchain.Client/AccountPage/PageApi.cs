@@ -7,8 +7,8 @@ using Blockchain.Infrastructure.Errors;
 using Blockchain.Infrastructure.Files;
 using Blockchain.Infrastructure.Http;
 using Blockchain.Payments;
-using WriteOutcomes = Blockchain.Infrastructure.WriteOutcomes;
 using WriteOutcome = Blockchain.Infrastructure.WriteOutcome;
+using WriteOutcomes = Blockchain.Infrastructure.WriteOutcomes;
 
 namespace Blockchain.Client.AccountPage;
 

@@ -50,7 +50,7 @@ internal static class OwnAudit
         };
     }
 
-    /// <summary>A comparison as a person reads it. JSON keeps the released text, which scripts may match.</summary>
+    /// <summary>A comparison as a person reads it. Scripts match the text in JSON, which therefore differs.</summary>
     public static string Describe(string comparison) =>
         comparison.Replace(Behind, "matches so far; the bank is at block", StringComparison.Ordinal);
 

@@ -14,7 +14,7 @@ public interface IForkApi : IDisposable
 /// already trusts. A page without blocks asks what the bank needs.</summary>
 /// <param name="From">The index of the page's first block.</param>
 /// <param name="Previous">The hash of the block before that one.</param>
-/// <param name="Blocks">A <see cref="BlockStream"/>.</param>
+/// <param name="Blocks">The blocks, as a <see cref="BlockStream"/>.</param>
 /// <param name="Uncovered">The client's blocks after the checkpoint, in the same form.</param>
 public sealed record ForkPage(
     string Name, CheckpointDto Checkpoint, long From, string Previous, byte[] Blocks, byte[] Uncovered)

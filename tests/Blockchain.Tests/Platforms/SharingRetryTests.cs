@@ -39,7 +39,7 @@ public sealed class SharingRetryTests
         (Windows with { Timeout = TimeSpan.Zero }).Invoking(it => it.Run(() => throw new UnauthorizedAccessException()))
             .Should().Throw<UnauthorizedAccessException>();
 
-    // The lab renames only files that it has just unpacked, and cannot refer to Blockchain.Host.
+    // The lab renames only files that it has just unpacked, and cannot refer to Blockchain.Infrastructure.
     [Fact]
     public void Every_rename_is_retried() =>
         Repository.Files("src", "*.cs").Where(path => !path.StartsWith("src/Blockchain.Lab/", StringComparison.Ordinal))

@@ -18,10 +18,9 @@ public sealed class AdapterTests
     [InlineData("Api", @"\bPrompt[.;]")]
     [InlineData("Api", StateMachine)]
     [InlineData("Prompt", StateMachine)]
-    [InlineData("Csv", StateMachine)]
     [InlineData("Remote", StateMachine)]
     public void An_adapter_uses_neither_another_adapter_nor_the_state_machine(string folder, string forbidden) =>
-        Repository.Files("src", "*.cs").Where(path => Regex.IsMatch(path, $@"Client[/\\]{folder}[/\\]"))
+        Repository.Files("src", "*.cs").Where(path => Regex.IsMatch(path, $@"Client(\.Hosting)?[/\\]{folder}[/\\]"))
             .Should().NotBeEmpty()
             .And.NotContain(path => Regex.IsMatch(File.ReadAllText(Repository.PathOf(path)), forbidden));
 }

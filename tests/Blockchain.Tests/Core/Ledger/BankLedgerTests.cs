@@ -131,7 +131,7 @@ public sealed class BankLedgerTests
     public void Every_refusal_of_the_bank_s_rules_is_met_by_a_line_of_these_tables()
     {
         string source = File.ReadAllText(
-            Repository.PathOf("tests", "Blockchain.Tests", "Ledger", "BankLedgerTests.cs"));
+            Repository.PathOf("tests", "Blockchain.Tests", "Core", "Ledger", "BankLedgerTests.cs"));
 
         // A bank that recovers refuses before its rules are asked. BookkeepingRuleTests covers malformed requests,
         // and SuspensionTests the operator's veto.

@@ -221,11 +221,12 @@ public sealed class LedgerStateTests
     public void Every_fault_that_a_replay_can_name_is_met_by_a_line_of_these_tables()
     {
         string source = File.ReadAllText(
-            Repository.PathOf("tests", "Blockchain.Tests", "Ledger", "LedgerStateTests.cs"));
+            Repository.PathOf("tests", "Blockchain.Tests", "Core", "Ledger", "LedgerStateTests.cs"));
         source += File.ReadAllText(
-            Repository.PathOf("tests", "Blockchain.Tests", "Bookkeeping", "BookkeepingRuleTests.cs"))
+            Repository.PathOf("tests", "Blockchain.Tests", "Scenarios", "Bookkeeping", "BookkeepingRuleTests.cs"))
             .Replace("LedgerFault.", " ");
-        source += File.ReadAllText(Repository.PathOf("tests", "Blockchain.Tests", "Mandates", "MandateAuditTests.cs"))
+        source += File.ReadAllText(
+            Repository.PathOf("tests", "Blockchain.Tests", "Scenarios", "Mandates", "MandateAuditTests.cs"))
             .Replace("LedgerFault.", " ");
 
         // The replay knows no keys' secrets: signatures are an auditor's affair. Format1Tests covers formats.

@@ -75,7 +75,7 @@ public sealed class AdminTests
     {
         await using Site site = await Site.StartAsync(options => options.Tls = tls);
         await site.MemberAsync("alice");
-        using Blockchain.Infrastructure.Keys.KeyPair key = KeyPair.Load(File.ReadAllText(site.PathOf("clients/alice/key.pem")));
+        using KeyPair key = KeyPair.Load(File.ReadAllText(site.PathOf("clients/alice/key.pem")));
         using HttpClient http = tls
             ? new(new DirectHandler(site.Invitation!, key))
             : new(new SocketsHttpHandler { UseProxy = false });
