@@ -144,7 +144,6 @@ public sealed partial class ClientService(
             AlwaysReplies = options.Value.AlwaysReplies,
             Follows = options.Value.Follow,
             DelayMs = (int)options.Value.Delays.Longest.TotalMilliseconds,
-            SettlesPages = true,
             SettleBlocks = OperatingSystem.IsBrowser() ? TabSteps.Blocks : null,
         };
         return new ClientProcess(state with { LingerMs = options.Value.LingerMs ?? state.LingerMs }, _signatures);

@@ -180,7 +180,6 @@ public sealed class SimulatedClient
             DelayMs = _world.DelayMs,
             Follows = Follows,
             LingerMs = _world.Followers.LingerMs,
-            SettlesPages = true,
             SettleBlocks = Place % 2 == 1 ? _world.SettleBlocks : null,
         };
         Process = new ClientProcess(state, SimulatedSignatures.Instance, _world.Options.Rules);

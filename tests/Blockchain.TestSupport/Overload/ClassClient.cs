@@ -29,7 +29,6 @@ internal sealed class ClassClient(
             Endpoint = name,
             Ledger = new LedgerState(),
             Follows = follows,
-            SettlesPages = true,
         },
         SimulatedSignatures.Instance);
 

@@ -34,7 +34,6 @@ internal sealed class Phone(string name, Machine machine, ClassBank bank, int ro
             Incarnation = 1,
             Endpoint = name,
             Follows = true,
-            SettlesPages = true,
         },
         SimulatedSignatures.Instance);
 

@@ -283,7 +283,6 @@ public sealed class PagedDownloadTests : IDisposable
             Incarnation = 1,
             Endpoint = string.Empty,
             Follows = true,
-            SettlesPages = true,
             SettleBlocks = settleBlocks,
         };
         _client = new ClientProcess(state, _signatures);

@@ -66,10 +66,6 @@ public sealed record ClientState
     /// <summary>The key changes that led to its key, oldest first.</summary>
     public IReadOnlyList<KeyHandover> KeyHandovers { get; init; } = [];
 
-    /// <summary>Whether a long download settles page by page. Hosts of earlier releases lack the output for that.
-    /// </summary>
-    public bool SettlesPages { get; init; }
-
     /// <summary>About how many blocks one step may settle, for a host with one thread; null for any number.</summary>
     public int? SettleBlocks { get; init; }
 

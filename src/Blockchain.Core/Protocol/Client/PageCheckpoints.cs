@@ -34,7 +34,7 @@ internal sealed class PageCheckpoints(ClientContext context, LedgerChain chain, 
 
     public void TryAsk()
     {
-        if (!context.State.SettlesPages || _asked is not null || Current is not null)
+        if (_asked is not null || Current is not null)
         {
             return;
         }

@@ -79,7 +79,6 @@ internal sealed class TestClient(string name)
             Follows = Follows,
             AlwaysReplies = AlwaysReplies,
             IsNameBound = true,
-            SettlesPages = true,
             Witness = Witnesses
                 ? new WitnessKeys(Hash.Of([.. Name.Select(letter => (byte)letter), (byte)Incarnation]), Sign)
                 : null,
