@@ -1,7 +1,7 @@
 namespace Blockchain.Infrastructure;
 
 /// <summary>Ends the process with one line on standard error and an exit code.</summary>
-/// <param name="exitCode">One of <see cref="ExitCode"/>.</param>
+/// <param name="exitCode">One of <see cref="Infrastructure.ExitCode"/>.</param>
 /// <param name="message">The cause and, where there is one, the remedy: "cause. Remedy."</param>
 public sealed class CliException(int exitCode, string message, Exception? inner = null) : Exception(message, inner)
 {

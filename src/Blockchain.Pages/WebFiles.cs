@@ -13,6 +13,12 @@ public static class WebFiles
     public static IResult Document(string path) =>
         TypedResults.Stream(Files.GetFileInfo(path).CreateReadStream(), "text/html; charset=utf-8");
 
+    public static string Text(string path)
+    {
+        using StreamReader reader = new(Files.GetFileInfo(path).CreateReadStream());
+        return reader.ReadToEnd();
+    }
+
     public static void Use(IApplicationBuilder app)
     {
         // Browsers would keep the files of one version and mix them with those of the next.

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Blockchain.Infrastructure.Files;
+using Blockchain.Pages;
 using Blockchain.Simulator.Lessons;
 using Blockchain.WebUi.Worlds;
 
@@ -40,7 +41,7 @@ public static class LessonSite
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
             {Title}
-            <style>{StandalonePage.Asset("style.css")}</style>
+            <style>{WebFiles.Text("style.css")}</style>
             <main>
             <div class="hero"><h1>Lessons</h1><p>Logical clocks, mutual exclusion and hash chains.</p></div>
             <ol class="lessons">{string.Join('\n', Lesson.All.Select(Link))}</ol>

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Blockchain.Pages;
 
 namespace Blockchain.WebUi.Export;
 
@@ -30,13 +31,6 @@ public static partial class StandalonePage
     internal static string Render(JsonObject content) =>
         Template.Replace(Placeholder, content.ToJsonString(), StringComparison.Ordinal);
 
-    internal static string Asset(string name)
-    {
-        using StreamReader reader = new(
-            typeof(StandalonePage).Assembly.GetManifestResourceStream($"Blockchain.Pages.wwwroot.{name}")!);
-        return reader.ReadToEnd();
-    }
-
     private static string Pack()
     {
         JsonObject imports = [];
@@ -52,8 +46,8 @@ public static partial class StandalonePage
             <meta http-equiv="Content-Security-Policy"
               content="default-src 'none'; script-src data: 'sha256-{hash}'; style-src data:; img-src data: blob:">
             <title>Blockchain</title>
-            <link rel="icon" href="{DataUrl("image/svg+xml", Asset("icon.svg"))}">
-            <link rel="stylesheet" href="{DataUrl("text/css", Asset("style.css"))}">
+            <link rel="icon" href="{DataUrl("image/svg+xml", WebFiles.Text("icon.svg"))}">
+            <link rel="stylesheet" href="{DataUrl("text/css", WebFiles.Text("style.css"))}">
             <script type="importmap">{map}</script>
             <script type="module" src="{imports[EntryModule]}"></script>
             </head>
@@ -73,7 +67,7 @@ public static partial class StandalonePage
     {
         if (imports.TryAdd(name, null))
         {
-            imports[name] = DataUrl("text/javascript", RelativeImport().Replace(Asset(name), import =>
+            imports[name] = DataUrl("text/javascript", RelativeImport().Replace(WebFiles.Text(name), import =>
             {
                 AddModule(import.Groups[1].Value, imports);
                 return $"from \"{import.Groups[1].Value}\"";

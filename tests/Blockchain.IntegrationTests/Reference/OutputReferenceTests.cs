@@ -4,7 +4,9 @@ using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Blockchain.Bank;
 using Blockchain.Bank.Contracts;
-using Blockchain.Cli;
+using Blockchain.Bookkeeping.Statements;
+using Blockchain.Cli.Operations;
+using Blockchain.Client.Backup;
 using Blockchain.Client.Hosting;
 using Blockchain.Client.Prompt;
 using Blockchain.Core.Ledger;
@@ -82,9 +84,7 @@ public sealed class OutputReferenceTests
         [
             .. typeof(IBankAdmin).GetMethods().Select(method => method.ReturnType.GenericTypeArguments[0])
                 .Except([typeof(SnapshotDto), typeof(DepositBatchDto)]),
-            .. typeof(CommandLine).Assembly.GetTypes().Concat(typeof(Command).Assembly.GetTypes())
-                .Concat(typeof(Report).Assembly.GetTypes())
-                .Where(type => type.Name is "BackupResult" or "LedgerDifference" or "Reconciliation"),
+            typeof(BackupResult), typeof(LedgerDifference), typeof(Reconciliation),
         ];
 
         page.Set("client", ["Object", "Fields", "`command`"], Objects(client));

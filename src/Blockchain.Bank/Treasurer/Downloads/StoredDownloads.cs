@@ -12,6 +12,6 @@ internal sealed record StoredDownloads(
 
 internal sealed record StoredLayout(string Headings, ColumnChoices Choices);
 
-/// <param name="Payers">See <see cref="Payers"/>.</param>
+/// <param name="Payers">See <see cref="Downloads.Payers"/>.</param>
 /// <param name="Rows">The decisions of format 1: an account, by <see cref="DownloadLine.FormerId"/>.</param>
 internal sealed record StoredChoices(Dictionary<string, string> Payers, Dictionary<string, string> Rows);
