@@ -11,7 +11,7 @@ public sealed class CommandGrammarTests
 
     private static readonly AccountWord Bob = new(0, "bob");
 
-    public static readonly TheoryData<string, Command> Understood = new()
+    public static readonly TheoryData<string, Command> Payments = new()
     {
         { "transfer 2 10", Pays("2", "10", "") },
         { "t 2 10", Pays("2", "10", "") },
@@ -26,12 +26,20 @@ public sealed class CommandGrammarTests
         { "t --key k 2 5", Pays("2", "5", "", key: "k") },
         { "send bob $5", Pays("bob", "$5", "") },
         { "pay bob 5", Pays("bob", "5", "") },
+        { "pay may.csv", new PayList("may.csv", false) },
+        { "pay --dry-run 'for May.csv'", new PayList("for May.csv", true) },
+        { "withdraw 5 x --key k", new PlaceOrder(MoneyOrder.Withdrawal("5") with { Memo = "x", Key = "k" }, false) },
+        { "refund 7 --dry-run", new PlaceOrder(new RefundOrder("7", null), true) },
+        { "refund 7 1.50 too much", new PlaceOrder(new RefundOrder("7", "1.50") { Memo = "too much" }, false) },
+        { "pay a.csv --atomic", new PayList("a.csv", false) { Atomic = true } },
+    };
+
+    public static readonly TheoryData<string, Command> Others = new()
+    {
         { "trace ON", new TraceCommand(true) },
         { "delay", new DelayCommand(Change: null) },
         { "cancel", new CancelCommand(Which: null) },
         { "cancel --key k", new CancelCommand("k") },
-        { "pay may.csv", new PayList("may.csv", false) },
-        { "pay --dry-run 'for May.csv'", new PayList("for May.csv", true) },
         { "b Bob", new BalanceCommand(Bob with { Name = "Bob" }) },
         { "balance", new BalanceCommand(Account: null) },
         { "statement", new StatementCommand(null, default, StatementFormat.Parse("text")) },
@@ -73,10 +81,6 @@ public sealed class CommandGrammarTests
         { "help t", new HelpCommand(CommandTable.Find("transfer")) },
         { "help print all", new HelpCommand(CommandTable.Find("all")) },
         { "clear", new ClearCommand() },
-        { "withdraw 5 x --key k", new PlaceOrder(MoneyOrder.Withdrawal("5") with { Memo = "x", Key = "k" }, false) },
-        { "refund 7 --dry-run", new PlaceOrder(new RefundOrder("7", null), true) },
-        { "refund 7 1.50 too much", new PlaceOrder(new RefundOrder("7", "1.50") { Memo = "too much" }, false) },
-        { "pay a.csv --atomic", new PayList("a.csv", false) { Atomic = true } },
         { "exit", new ExitCommand() },
         { "quit", new ExitCommand() },
         { "q", new ExitCommand() },
@@ -100,7 +104,8 @@ public sealed class CommandGrammarTests
     };
 
     [Theory]
-    [MemberData(nameof(Understood))]
+    [MemberData(nameof(Payments))]
+    [MemberData(nameof(Others))]
     [MemberData(nameof(Mandates))]
     public void Every_command_and_alias_is_understood(string line, Command command)
     {
@@ -110,9 +115,9 @@ public sealed class CommandGrammarTests
     }
 
     [Fact]
-    public void Every_name_and_alias_is_in_the_table_above() =>
+    public void Every_name_and_alias_is_in_the_tables_above() =>
         CommandTable.Names.Should().AllSatisfy(name =>
-            Understood.Concat(Mandates).Select(row => row.Data.Item1).Should().Contain(line =>
+            Payments.Concat(Others).Concat(Mandates).Select(row => row.Data.Item1).Should().Contain(line =>
                 line.Equals(name, StringComparison.OrdinalIgnoreCase)
                 || line.StartsWith(name + " ", StringComparison.OrdinalIgnoreCase)));
 
