@@ -14,6 +14,8 @@
 #include <string.h>
 #include <wchar.h>
 
+#include "p256.h"
+
 enum {
     KEY_BITS = 256,
     FIELD_BYTES = KEY_BITS / 8,
@@ -228,6 +230,10 @@ SECURITY_STATUS WINAPI NCryptImportKey(
         memcpy(&blob, data, size);
     } else if (!equals(type, NCRYPT_PKCS8_PRIVATE_KEY_BLOB) || !read_pkcs8(data, size, &blob)) {
         return NTE_NOT_SUPPORTED;
+    }
+
+    if (!is_public && memcmp(blob.point, (BYTE[POINT_BYTES]){0}, POINT_BYTES) == 0) {
+        derive_point(blob.scalar, blob.point);
     }
 
     /* .NET may send the magic number for "any named curve", which Wine rejects. */
