@@ -121,6 +121,30 @@ public sealed class PaysOnceTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task A_review_names_an_equal_payment_that_has_no_answer_and_Overview_says_when_that_is_paid()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+        await maria.ReviewPaymentAsync("bob", "2.10", "coffee");
+        IRoute first = await ConfirmAndHoldAsync(maria);
+
+        await maria.ReviewPaymentAsync("bob", "2.20", "tea");
+        await Assertions.Expect(maria.Page.Locator(".note-bad")).ToHaveCountAsync(0);
+        await maria.ReviewPaymentAsync("bob", "2,1", "for the coffee");
+        await maria.SeeAsync("That one may still go through. Confirm only if you want to pay again.");
+        await maria.PressAsync("Cancel");
+        await maria.SeeAsync("Check whether your payment of 2.10 to bob went through.");
+        await first.ContinueAsync();
+
+        await maria.SeeAsync("Your payment of 2.10 to bob has gone through.");
+        await Assertions.Expect(maria.Page.Locator(".note-bad")).ToHaveCountAsync(0);
+        await maria.ReviewPaymentAsync("bob", "2.10", "coffee");
+        await maria.SeeAsync(Again);
+        (await club.MemosOfAsync("maria")).Should().Equal("coffee");
+        maria.ExpectNoErrors();
+    }
+
+    [BrowserFact]
     public async Task Cancel_in_a_stale_tab_follows_what_another_tab_did_after_a_lost_request()
     {
         await using Club club = await Club.StartAsync();

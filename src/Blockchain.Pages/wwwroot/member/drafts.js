@@ -36,6 +36,9 @@ export const newKey = () => "web-"
 /** @param {Draft} draft */
 export const idempotencyKey = draft => String(draft.body.key ?? draft.key);
 
+/** Whether it pays an account or withdraws. @param {Order} order */
+export const isDebit = ({ route, payee }) => Boolean(payee) || route === "/withdrawals";
+
 /** Whether the client has accepted it, and it is neither settled nor canceled. @param {Draft} draft */
 const isOpen = draft => ["PENDING", "HELD", "LOST"].includes(draft.status ?? "");
 

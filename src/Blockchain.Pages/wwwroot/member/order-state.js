@@ -3,13 +3,13 @@
 /**
  * @typedef {import("./drafts.js").Draft} Draft
  * @typedef {import("./types.js").Payment} Payment
- * @typedef {import("./types.js").Entry} Entry
- * @typedef {import("./types.js").HeldEntry & { twin?: Entry }} HeldCheck
+ * @typedef {import("./twins.js").Twin} Twin
+ * @typedef {import("./types.js").HeldEntry & { twin?: Twin }} HeldCheck
  * @typedef {Error & { status?: number, isUncertain?: boolean }} Fault
  *
  * @typedef {{ name: "loading" | "sending" | "unknown" | "discarded" }
  *     | { name: "failed" | "refused", error: Fault }
- *     | { name: "review", payment: Payment, twin?: Entry, cause?: Fault, isUnsure: boolean }
+ *     | { name: "review", payment: Payment, twin?: Twin, cause?: Fault, isUnsure: boolean }
  *     | { name: "pending" | "held" | "finished", payment: Payment, isEarlier: boolean, error?: Fault,
  *         check?: HeldCheck }} View
  * What the member sees. It is the same object for as long as that does not change. A review `isUnsure` if an earlier

@@ -4,9 +4,10 @@ import { count, h, show } from "../dom.js";
 import { cancel, cancelAllHeld } from "./cancellations.js";
 import { claimNotice } from "./claims.js";
 import { disputeNote } from "./copy-gap.js";
-import { lost, record, refreshOpen, unanswered } from "./drafts.js";
+import { isDebit, lookUp, lost, record, refreshOpen, unanswered } from "./drafts.js";
 import { entryParts, historyList } from "./history.js";
 import { host } from "./host.js";
+import { onNewBlocks } from "./ledger-watch.js";
 import { LOST, heldOutlook, outlook } from "./outlook.js";
 import { owedNotices } from "./owed.js";
 import { action, actions, hint, link, note, page, section } from "./parts.js";
@@ -25,8 +26,9 @@ const figures = ({ balance, creditLimit, available, pendingCount }) => [
 ];
 
 /** @param {import("./drafts.js").Draft} draft */
-function describe({ route, title, payee, body }) {
-    const sum = payee || route === "/withdrawals" ? ` of ${amount(String(body.amount))}` : "";
+function describe(draft) {
+    const { title, payee, body } = draft;
+    const sum = isDebit(draft) ? ` of ${amount(String(body.amount))}` : "";
     return `${title}${sum}${payee ? ` to ${payee}` : ""}`;
 }
 
@@ -50,8 +52,16 @@ function keyRisk({ isRecoverable }) {
         : `${place} If you lose the key, nobody can get this account back.`;
 }
 
-/** @param {Open} open */
-function notices(open) {
+/** The keys of the unanswered payments that are in the ledger. They stay unanswered until their result is opened, so
+ * that entering one again shows that result. @param {import("./types.js").Account} account */
+async function findPaid(account) {
+    const drafts = unanswered(account).filter(isDebit);
+    const results = await Promise.all(drafts.map(draft => lookUp(draft)));
+    return new Set(drafts.filter((_, i) => results[i]?.status === "SUCCESS").map(draft => draft.key));
+}
+
+/** @param {Open} open @param {Set<string>} paid As `findPaid` gives it. */
+function notices(open, paid) {
     const { account, lacksBackup, hasPageMoved, owed } = open;
     /** @param {import("./parts.js").Tone} tone @param {string} text @param {string} href @param {string} label */
     const notice = (tone, text, href, label) => note(tone, text, " ", h("a", { href }, label));
@@ -61,8 +71,10 @@ function notices(open) {
         claimNotice(account.owner),
         hasPageMoved && note("bad", "This page has a new address. No payment is lost, but if you did not see the "
             + "result of your last one, look for it below. Entering it again would pay it twice."),
-        unanswered(account).map(draft => notice("bad", `Check whether your ${describe(draft)} went through.`,
-            `#/review/${draft.key}`, "See what happened")),
+        unanswered(account).map(draft => paid.has(draft.key)
+            ? notice("good", `Your ${describe(draft)} has gone through.`, `#/review/${draft.key}`, "See the result")
+            : notice("bad", `Check whether your ${describe(draft)} went through.`, `#/review/${draft.key}`,
+                "See what happened")),
         lost(account).map(lossNotice),
         missingLists(account).map(list => listNotice(account, list)),
         account.hasApprovals && notice("bad", "A guardian has approved a change to your account.", "#/guardians",
@@ -145,6 +157,9 @@ export function overviewScreen(/** @type {Open} */ open) {
     const confirmed = h("details", { class: "confirmation" }, summary, details);
     const history = historyList(entry => `#/entry/${entry.block}`);
     const watchForLosses = lossWatch();
+    /** @type {Set<string>} */
+    let paid = new Set();
+    const watchForResults = onNewBlocks(0, async now => paid = await findPaid(now.account));
     return {
         element: page(named(open.account.owner), attention, balance,
             actions(!open.account.owner.isClosed && link("#/pay", "Pay someone", true),
@@ -152,8 +167,9 @@ export function overviewScreen(/** @type {Open} */ open) {
             confirmed, outcome, waits, section("History", history.element)),
         update(now) {
             watchForLosses(now);
+            watchForResults(now);
             show(balance, figures(now.account));
-            show(attention, notices(now));
+            show(attention, notices(now, paid));
             show(summary, confirmation(now));
             show(details, confirmationDetails(now));
             confirmed.hidden = !now.copy;

@@ -1,6 +1,6 @@
 // The screens of an order: its review, confirmation and result.
 import { h, show } from "../dom.js";
-import { draftFor, find, findByTransfer } from "./drafts.js";
+import { draftFor, find, findByTransfer, isDebit } from "./drafts.js";
 import { draftOfHeld } from "./held.js";
 import { followOrder } from "./order.js";
 import { LOST, heldOutlook, outlook } from "./outlook.js";
@@ -79,15 +79,19 @@ function finished(draft, payment, isEarlier) {
 /** @param {Draft} draft @param {boolean} isUnsure @param {boolean} hasTwin */
 function doubt(draft, isUnsure, hasTwin) {
     if (draft.sentMs === undefined) {
-        return isUnsure && !hasTwin && (draft.payee || draft.route === "/withdrawals")
+        return isUnsure && !hasTwin && isDebit(draft)
             && "Your records may be out of date, so this page cannot tell whether you have already paid this.";
     }
     return isUnsure ? "Your earlier confirmation is not in your records, which may be out of date. Confirming again "
         + "cannot carry it out twice." : "Your earlier confirmation did not go through.";
 }
 
-/** @param {import("./types.js").Entry} twin */
-function describeTwin({ other, amount: sum, block, unixMs }) {
+/** @param {import("./twins.js").Twin} twin */
+function describeTwin({ other, amount: sum, block, unixMs, isUnanswered }) {
+    if (isUnanswered) {
+        const order = other ? "a payment of this amount to this account" : "a withdrawal of this amount";
+        return `You already confirmed ${order} on ${when(unixMs)}. That one may still go through.`;
+    }
     const debit = other ? "sent this amount to this account" : "withdrew this amount";
     const done = sum.startsWith("-") ? debit : "received this amount from this account";
     return `You already ${done} on ${when(unixMs)}.${block === null ? " That one is still pending or held." : ""}`;

@@ -1,5 +1,6 @@
 // A twin is another payment of the same amount to the same account, wherever it was made.
 import { address, get } from "./api.js";
+import { isDebit, lookUp, unanswered } from "./drafts.js";
 
 /**
  * @typedef {import("./types.js").Open} Open
@@ -7,6 +8,7 @@ import { address, get } from "./api.js";
  * @typedef {import("./drafts.js").Draft} Draft
  * @typedef {{ id: string | null, name: string | undefined, amount: string }} Original
  * `name` is that of the other account. A withdrawal has none.
+ * @typedef {{ other: unknown, amount: string, block: number | null, unixMs: number, isUnanswered?: boolean }} Twin
  */
 
 const DAY_MS = 86_400_000;
@@ -34,9 +36,32 @@ async function findTwin({ account }, { id, name, amount }, enteredMs, verified) 
     return [...account.pending, ...account.held.map(each => each.entry)].find(isTwin);
 }
 
-/** @param {Open} open @param {Draft} draft */
-export const twinOfDraft = async (open, { route, payee, body }) => payee || route === "/withdrawals"
-    ? findTwin(open, { id: null, name: payee, amount: `-${body.amount}` }, Date.now(), open.verified) : undefined;
+/** Searches the confirmations that have no result. The client stores none of them while it waits for the bank.
+ * @param {Open} open @param {Draft} draft @returns {Promise<Twin | undefined>} */
+async function findUnanswered({ account }, { key, payee, body }) {
+    for (const other of unanswered(account).filter(isDebit)) {
+        if (other.key !== key && other.payee === payee && other.body.amount === body.amount) {
+            const found = await lookUp(other).catch(() => null);
+            if (!found || found.status === "PENDING") {
+                const unixMs = other.sentMs ?? other.createdMs;
+                return { other: payee, amount: `-${body.amount}`, block: null, unixMs, isUnanswered: true };
+            }
+        }
+    }
+    return undefined;
+}
+
+/** @param {Open} open @param {Draft} draft @returns {Promise<Twin | undefined>} */
+export async function twinOfDraft(open, draft) {
+    if (!isDebit(draft)) {
+        return undefined;
+    }
+
+    // In this order, one that is paid between the two searches is found by the second.
+    const unknown = await findUnanswered(open, draft);
+    const original = { id: null, name: draft.payee, amount: `-${draft.body.amount}` };
+    return await findTwin(open, original, Date.now(), open.verified) ?? unknown;
+}
 
 /** @param {Open} open @param {Entry} entry @param {Draft} draft */
 export const twinOfHeld = (open, { id, other, amount, unixMs }, { verified = 0 }) =>
