@@ -29,13 +29,20 @@ public sealed class OwedPageTests(Chromium browser)
 
         await club.RunAsync("admin", "deposit", "bob", "100");
         await club.RunAsync("admin", "deposit", "cy", "100");
-        await club.ActAsAsync("cy", "t club 7 cash; allow club 50");
         await page.PressAsync("Unpaid collections");
+        await page.SeeAsync("Collect up to 32.00");
+        await bob.GoAsync("Allowances", "Allowances");
+        await club.ActAsAsync("cy", "t club 7 cash; allow club 50");
         await page.SeeAsync("7.00 was sent since, up to this payment, so it is held.");
         await page.Page.GetByText("Decide").Last.ClickAsync();
         await page.CheckAsync("owed");
         await page.PressAsync("Collect up to 25.00");
         await page.SeeAsync("Collected 25.00.");
+        await bob.SeeAsync("275.00 left, 25.00 collected");
+        await bob.ChooseAsync("riverside");
+        await bob.TypeAsync("Up to, in total", "0,00");
+        await bob.PressAsync("Review");
+        await bob.SeeAsync("Nothing more");
         await page.Page.GetByText("Decide").ClickAsync();
         await page.PressAsync("It was paid");
         await page.SeeAsync("7.00 will not be collected from cy.");

@@ -1,7 +1,8 @@
 // Who may collect from the account, and from whom it may collect.
 import { cents, money } from "../amounts.js";
-import { h } from "../dom.js";
+import { h, show } from "../dom.js";
 import { get } from "./api.js";
+import { onNewBlocks } from "./ledger-watch.js";
 import { preview } from "./order.js";
 import { renewLink } from "./owed.js";
 import { action, actions, amountIn, amountInput, field, form, hint, link, page, picker, section } from "./parts.js";
@@ -10,23 +11,25 @@ import { review } from "./review.js";
 import { amount, named, typedAmount } from "./words.js";
 
 /**
+ * @typedef {import("./types.js").Open} Open
  * @typedef {import("./types.js").Party} Party
  * @typedef {import("./types.js").Mandate["allowances"][number]} Allowance
  */
 
-/** @param {import("./types.js").Open} open @param {Party} collector @param {string} limit */
+/** @param {Open} open @param {Party} collector @param {string} limit */
 async function allow(open, collector, limit) {
     const body = { collector: collector.reference, amount: limit };
     await preview("/allowances", body);
+    const isStop = Number(limit) === 0;
     await review(open, {
         route: "/allowances",
         body,
         title: "allowance",
         facts: [
             ["Collector", [collector]],
-            ["May collect", limit === "0" ? "Nothing more" : `Up to ${typedAmount(limit)} in total`],
+            ["May collect", isStop ? "Nothing more" : `Up to ${typedAmount(limit)} in total`],
         ],
-        caution: limit === "0" ? undefined : "They can take this at any time without asking you, until you stop it. It "
+        caution: isStop ? undefined : "They can take this at any time without asking you, until you stop it. It "
             + "replaces what remains of their current allowance.",
     });
 }
@@ -34,9 +37,12 @@ async function allow(open, collector, limit) {
 /** @param {Allowance} allowance */
 const usage = ({ remaining, collected }) => `${amount(remaining)} left, ${amount(collected)} collected`;
 
-/** Offers the amount that was last granted.
- * @param {import("./types.js").Open} open @param {Party} [collector] @param {Allowance} [allowance] */
-function renewal(open, collector, allowance) {
+/** Offers the amount that was last granted. @param {Open} open @param {string} name The collector's. */
+async function renewal(open, name) {
+    /** @type {[import("./types.js").Mandate, Party[]]} */
+    const [{ allowances }, parties] = await Promise.all([get("/mandate"), others(open)]);
+    const collector = parties.find(party => party.name === name);
+    const allowance = allowances.find(each => each.collector === name);
     if (!collector || !allowance) {
         throw new Error("there is no such allowance.");
     }
@@ -46,19 +52,12 @@ function renewal(open, collector, allowance) {
             async () => allow(open, collector, amountIn(limit)), link("#/allowances", "All allowances")));
 }
 
-/** @param {import("./types.js").Open} open @param {string} [renewed] A collector's name, as it is in the URL.
- * @returns {Promise<import("./types.js").Screen>} */
-export async function allowancesScreen(open, renewed) {
-    /** @type {[import("./types.js").Mandate, Party[]]} */
-    const [{ allowances }, parties] = await Promise.all([get("/mandate"), others(open)]);
+/** The allowances that the account has given, and those that it has received. @param {Open} open */
+async function readLists(open) {
+    /** @type {[import("./types.js").Mandate, Party[], Party[]]} */
+    const [{ allowances }, parties, lowPayers] =
+        await Promise.all([get("/mandate"), others(open), get("/page/low-payers")]);
     const byName = new Map(parties.map(party => [party.name, party]));
-    if (renewed) {
-        const name = decodeURIComponent(renewed);
-        return { element: renewal(open, byName.get(name), allowances.find(each => each.collector === name)) };
-    }
-
-    /** @type {Party[]} */
-    const lowPayers = await get("/page/low-payers");
     const low = new Set(lowPayers.map(party => party.name));
 
     /** @param {"collector" | "payer"} side The other account's side.
@@ -76,14 +75,33 @@ export async function allowancesScreen(open, renewed) {
         cents(remaining) > 0n && action("Stop", () => allow(open, party, "0"))));
     const received = rows("payer", party =>
         low.has(party.name) && h("span", { class: "bad" }, "Too little for the last collection again"));
-    const [collector, limit] = [picker("Who may collect?", "radio", parties), amountInput()];
+    return { parties, given, received };
+}
+
+/** @param {Open} open @param {string} [renewed] A collector's name, as it is in the URL.
+ * @returns {Promise<import("./types.js").Screen>} */
+export async function allowancesScreen(open, renewed) {
+    if (renewed) {
+        return { element: await renewal(open, decodeURIComponent(renewed)) };
+    }
+
+    const [own, theirs] = [h("div"), h("div")];
+    async function load() {
+        const { parties, given, received } = await readLists(open);
+        show(own, given.length > 0 ? h("ul", { class: "items" }, given) : hint("Nobody."));
+        show(theirs,
+            received.length > 0 && section("You may collect from them", h("ul", { class: "items" }, received)));
+        return parties;
+    }
+
+    const [collector, limit] = [picker("Who may collect?", "radio", await load()), amountInput()];
     return {
         element: page("Allowances",
             hint("An allowance lets another account collect from yours, for example your group's dues."),
-            section("They may collect from you",
-                given.length > 0 ? h("ul", { class: "items" }, given) : hint("Nobody.")),
+            section("They may collect from you", own),
             section("Give or change an allowance", form([collector.element, field("Up to, in total", limit)], "Review",
                 async () => allow(open, collector.one(), amountIn(limit)))),
-            received.length > 0 && section("You may collect from them", h("ul", { class: "items" }, received))),
+            theirs),
+        update: onNewBlocks(open.verified, load),
     };
 }

@@ -2,6 +2,7 @@
 import { cents, money, sum } from "../amounts.js";
 import { count, h, show } from "../dom.js";
 import { get, post, send } from "./api.js";
+import { onNewBlocks } from "./ledger-watch.js";
 import { action, actions, form, hint, link, note, page, section } from "./parts.js";
 import { amount, caveat, quoted, reason, sentence } from "./words.js";
 
@@ -49,7 +50,7 @@ export const owedNotices = owed => owed && [
 
 /** @param {OwedRow[]} rows @param {"payer" | "collector"} side @param {(row: OwedRow) => unknown} [controls] */
 const rowList = (rows, side, controls) => [
-    h("ol", { class: "items" }, rows.slice(0, MAX_ROWS_SHOWN).map(row => h("li", {}, h("div", {},
+    h("ol", { class: "items" }, rows.slice(0, MAX_ROWS_SHOWN).map(row => h("li", { "data-key": row.key }, h("div", {},
         h("div", { class: "what" }, h("b", {}, row[side]), quoted(row.memo || row.key),
             h("span", { class: "soft" }, sentence(reason(row.reason))),
             row.sent && h("span", {}, `${amount(row.sent)} was sent since`, row.sentIn === null ? "."
@@ -59,8 +60,8 @@ const rowList = (rows, side, controls) => [
     rows.length > MAX_ROWS_SHOWN && hint(`And ${rows.length - MAX_ROWS_SHOWN} more.`),
 ];
 
-/** @returns {Promise<import("./types.js").Screen>} */
-export async function owedScreen() {
+/** @param {import("./types.js").Open} open @returns {Promise<import("./types.js").Screen>} */
+export async function owedScreen(open) {
     const [outcome, content] = [h("div", { role: "status" }), h("div", { class: "stack" })];
 
     /** @param {string} [row] */
@@ -69,13 +70,13 @@ export async function owedScreen() {
         const { status, transfers } = await post("/owed/collect", { row, strict: !row });
         const paid = transfers.filter(each => each.status === "SUCCESS");
         const result = paid.length > 0 ? `Collected ${total(paid)}.` : "Nothing could be collected.";
-        await load(status === "PENDING" ? "Waiting for the bank. See Pending on the overview." : result);
+        await report(status === "PENDING" ? "Waiting for the bank. See Pending on the overview." : result);
     }
 
     /** @param {OwedRow} row */
     async function forgive(row) {
         await post("/owed/forgive", { row: row.key });
-        await load(`${amount(row.amount)} will not be collected from ${row.payer}. Save a new backup to keep that.`);
+        await report(`${amount(row.amount)} will not be collected from ${row.payer}. Save a new backup to keep that.`);
     }
 
     /** @param {OwedRow} row */
@@ -84,20 +85,23 @@ export async function owedScreen() {
         actions(action(row.sent ? "It was paid" : "Forgive it", () => forgive(row)),
             row.sent && action("Collect it anyway", () => collect(row.key))));
 
-    /** @param {string} [result] */
-    async function load(result) {
+    /** @param {string} result */
+    async function report(result) {
+        await load();
+        show(outcome, note("plain", result));
+    }
+
+    async function load() {
         /** @type {{ owed: OwedRow[], claims: OwedRow[], localCopy?: boolean, incomplete?: boolean }} */
         const { owed, claims, ...copy } = await get("/owed");
         const due = owed.filter(row => !row.sent);
-        show(outcome, result && note("plain", result));
-        content.replaceChildren(h("div", { class: "stack" },
-            copy.localCopy && note("plain", caveat(copy)),
+        show(content, copy.localCopy && note("plain", caveat(copy)),
             section("Owed to you", owed.length === 0 ? hint("Nothing.") : rowList(owed, "payer", controls)),
             due.length > 0 && form([hint("A row is left out if its payer has sent you money since.")],
                 `Collect up to ${total(due)}`, () => collect()),
-            claims.length > 0 && section("Not collected from you", rowList(claims, "collector"), hint(CLAIM))));
+            claims.length > 0 && section("Not collected from you", rowList(claims, "collector"), hint(CLAIM)));
     }
 
     await load();
-    return { element: page("Unpaid collections", outcome, content) };
+    return { element: page("Unpaid collections", outcome, content), update: onNewBlocks(open.verified, load) };
 }
