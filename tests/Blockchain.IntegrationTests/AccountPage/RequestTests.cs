@@ -29,9 +29,12 @@ public sealed class RequestTests(Chromium browser)
         await PasteAsync(maria, link[..^1]);
         await maria.SeeAsync("This link is damaged or incomplete.");
         await maria.CheckOnPhoneAsync("request-paste");
-        await PasteAsync(maria, $" {link[..70]}\n{link[70..]}\n");
+        await PasteAsync(maria, $"{link} or {await MakeAsync(bob, "1")}");
+        await maria.SeeAsync("This has several request links.");
+        await PasteAsync(maria, $"Pizza #3: <{link[..70]}\n{link[70..]}> again: {link} face it.");
         await maria.OnAsync("Review this");
-        (await maria.Page.InnerTextAsync("main")).Should().ContainAll("Bob Stone", "7.50", Memo, "Anyone can make");
+        (await maria.Page.InnerTextAsync("main")).Should()
+            .ContainAll("María García", "Bob Stone", "7.50", Memo, "Anyone can make");
         await maria.CheckAsync("request-review");
         (await club.MemosOfAsync("maria")).Should().BeEmpty();
 

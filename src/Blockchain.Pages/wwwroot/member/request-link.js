@@ -56,8 +56,10 @@ export function newRequest({ ledger, owner }, amount, memo) {
 /** Whether it claims to be a request, which may be damaged. @param {string} fragment */
 export const isRequest = fragment => fragment.startsWith(ROUTE);
 
-/** @param {string} link As pasted, perhaps wrapped over several lines. @returns {string} Empty if it has none. */
-export const fragmentOf = link => link.replace(/\s/g, "").replace(/^[^#]*/, "");
+/** The different requests in a message, whose links may be wrapped over several lines. They may be damaged.
+ * @param {string} message */
+export const fragmentsIn = message =>
+    [...new Set(message.replace(/\s/g, "").match(/#\/request\/(?:\w+\.\w+\.[\w-]+\.\w{8})?/g))];
 
 /** @param {string} fragment @returns {Request | null} Null if it is damaged. */
 export function readRequest(fragment) {

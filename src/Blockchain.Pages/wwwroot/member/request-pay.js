@@ -4,7 +4,7 @@ import { knownParties } from "./last-known.js";
 import { action, actions, failure, field, form, link, note, page, replace } from "./parts.js";
 import { others, paymentOrder } from "./pay.js";
 import { untilReady } from "./readiness.js";
-import { fragmentOf, isRequest, readRequest } from "./request-link.js";
+import { fragmentsIn, readRequest } from "./request-link.js";
 import { payeeOf, requestPreview } from "./request-parts.js";
 import { review } from "./review.js";
 
@@ -41,7 +41,11 @@ export function payRequestScreen(open, request) {
         const order = paymentOrder(party, parties, { amount, memo, key });
 
         // Back leads to the overview, because the link would open the review again.
-        await review(now, { ...order, caution: [order.caution, CAUTION].filter(Boolean).join(" ") }, "#/");
+        await review(now, {
+            ...order,
+            facts: [["From", [now.account.owner]], ...order.facts],
+            caution: [order.caution, CAUTION].filter(Boolean).join(" "),
+        }, "#/");
     }
 
     openReview().catch(error => status.replaceChildren(h("div", { role: "alert" }, failure(error)),
@@ -54,9 +58,12 @@ export function payRequestScreen(open, request) {
 export function pasteRequestScreen() {
     const pasted = h("textarea", { required: true, rows: 4, spellcheck: "false" });
     async function submit() {
-        const fragment = fragmentOf(pasted.value);
-        if (!readRequest(fragment)) {
-            throw new Error(isRequest(fragment) ? DAMAGED : "This is not a request link.");
+        const [fragment, another] = fragmentsIn(pasted.value);
+        if (another) {
+            throw new Error("This has several request links. Paste only one.");
+        }
+        if (!fragment || !readRequest(fragment)) {
+            throw new Error(fragment ? DAMAGED : "This is not a request link.");
         }
         location.hash = fragment;
     }
