@@ -21,6 +21,12 @@ public sealed record AccountEntry(string? Id, long UnixMs, string Kind, Party? O
     /// <summary>How much of it the account can still refund; null if it is not refundable.</summary>
     public string? Refundable { get; init; }
 
+    /// <summary>How much of it has been given back; null for nothing.</summary>
+    public string? Refunded { get; init; }
+
+    /// <summary>For a refund in the ledger, the block of the payment that it gives back.</summary>
+    public long? Original { get; init; }
+
     /// <summary>The day on which a deposit's money arrived; null if none was given.</summary>
     public DateOnly? ValueDate { get; init; }
 

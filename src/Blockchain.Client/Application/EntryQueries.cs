@@ -43,7 +43,7 @@ public sealed class EntryQueries(IClientSession session, AccountQueries accounts
         }
 
         string[] words = Fold(filter.Search).Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        List<AccountEntry> found = [];
+        List<(AccountEntry Entry, Transfer? Transfer)> found = [];
         long next = end;
         long balance = await BalanceBeforeAsync(account, end);
         while (next > filter.From && found.Count < PageEntries && end - next < BlocksPerPage)
@@ -57,12 +57,13 @@ public sealed class EntryQueries(IClientSession session, AccountQueries accounts
                 if (Describe(block, account, parties) is { } entry && (filter.Kind ?? entry.Kind) == entry.Kind
                     && Matches(entry, words))
                 {
-                    found.Add(entry with
+                    AccountEntry placed = entry with
                     {
                         Block = next - 1,
                         UnixMs = times.Of(block, next - 1),
                         Balance = $"{new Money(balance)}",
-                    });
+                    };
+                    found.Add((placed, block.Movement?.Transfer));
                 }
 
                 balance -= ChangeOf(account, block);
@@ -97,19 +98,17 @@ public sealed class EntryQueries(IClientSession session, AccountQueries accounts
             : null;
     }
 
-    private static AccountEntry Complete(AccountEntry entry, int account, LedgerState ledger)
+    private static AccountEntry Complete(AccountEntry entry, Transfer transfer, int account, LedgerState ledger)
     {
-        if (!TransferId.TryParse(entry.Id, out TransferId id))
-        {
-            return entry;
-        }
-
+        Refundable? rest = ledger.FindReversible(transfer.Id);
+        long refunded = transfer.Amount.Minor - (rest?.Remaining ?? transfer.Amount).Minor;
         return entry with
         {
-            Refundable = ledger.FindReversible(id) is { } original && original.Payee == account
-                ? $"{original.Remaining}"
-                : null,
-            ValueDate = ledger.FindValueDate(id),
+            Refundable = rest?.Payee == account ? $"{rest.Value.Remaining}" : null,
+            Refunded = refunded > 0 ? $"{new Money(refunded)}" : null,
+            Original = transfer.Terms is TransferTerms.Refund refund
+                && ledger.TryFind(refund.Original, out long block, out _) ? block : null,
+            ValueDate = ledger.FindValueDate(transfer.Id),
         };
     }
 
@@ -138,6 +137,7 @@ public sealed class EntryQueries(IClientSession session, AccountQueries accounts
         return balance;
     }
 
-    private Task<List<AccountEntry>> CompleteAsync(List<AccountEntry> entries, int account) =>
-        session.ReadAsync(process => entries.ConvertAll(entry => Complete(entry, account, process.Ledger)));
+    private Task<List<AccountEntry>> CompleteAsync(List<(AccountEntry Entry, Transfer? Transfer)> found, int account) =>
+        session.ReadAsync(process => found.ConvertAll(each =>
+            each.Transfer is null ? each.Entry : Complete(each.Entry, each.Transfer, account, process.Ledger)));
 }

@@ -51,6 +51,19 @@ public sealed class RequestTests(Chromium browser)
         await maria.SeeAsync(AlreadyPaid);
 
         (await club.MemosOfAsync("maria")).Should().Equal(Memo);
+
+        await bob.GoAsync("Overview", "Bob Stone");
+        await bob.PressAsync("From María García");
+        await bob.TypeAsync("Amount", "2");
+        await bob.PressAsync("Review");
+        await bob.ConfirmAsync("Paid");
+        await maria.SeeAsync("bob has since refunded 2.00.");
+        await maria.CheckOnPhoneAsync("request-refunded");
+        await maria.GoAsync("Overview", "María García");
+        await maria.SeeAsync("2.00 was given back");
+        await maria.PressAsync("Refund from");
+        await maria.PressAsync("Payment of 7.50 on");
+        await maria.OnAsync("To Bob Stone");
         maria.ExpectNoErrors();
     }
 

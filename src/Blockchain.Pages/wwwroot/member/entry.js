@@ -1,5 +1,6 @@
 // One entry of the history, with its receipt and refund.
 import { cents } from "../amounts.js";
+import { h } from "../dom.js";
 import { download } from "../export.js";
 import { send } from "./api.js";
 import { day, entryAt } from "./history.js";
@@ -7,6 +8,9 @@ import { preview } from "./order.js";
 import { action, amountIn, amountInput, facts, field, form, hint, input, link, note, page, section } from "./parts.js";
 import { review } from "./review.js";
 import { amount, effect, kind, quoted, reason, subject, verbatim, when } from "./words.js";
+
+/** @param {import("./types.js").Entry} entry */
+const describe = entry => `${kind(entry.kind)} of ${amount(entry.amount.replace("-", ""))} on ${when(entry.unixMs)}`;
 
 /** @param {import("./types.js").Open} open @param {import("./types.js").Entry} entry @param {string} refundable */
 function refund(open, entry, refundable) {
@@ -21,7 +25,7 @@ function refund(open, entry, refundable) {
             payee: entry.other?.name,
             facts: [
                 ["To", entry.other ? [entry.other] : ""], ["Amount", amount(body.amount)], ["Memo", body.memo],
-                ["For", `${kind(entry.kind)} of ${amount(entry.amount)} on ${when(entry.unixMs)}`],
+                ["For", describe(entry)],
             ],
         });
     }
@@ -40,6 +44,7 @@ export async function entryScreen(open, block, reference) {
     if (!entry) {
         throw new Error(`${isOwn ? "your" : "this"} account has no such entry.`);
     }
+    const original = entry.original === null ? null : await entryAt(entry.original, account);
     const receipt = async () => download(`receipt-${block}.json`, await send(`/page/receipts/${entry.id}`));
     return {
         element: page(subject(entry),
@@ -48,7 +53,10 @@ export async function entryScreen(open, block, reference) {
                 ["Account", !isOwn && verbatim(account)],
                 ["Amount", effect(entry)], ["Balance after", entry.balance && amount(entry.balance)],
                 ["Date", when(entry.unixMs)], ["Value date", entry.valueDate && day(entry.valueDate)],
-                ["Memo", entry.memo && quoted(entry.memo)], ["Ledger record", block],
+                ["Memo", entry.memo && quoted(entry.memo)], ["Given back", entry.refunded && amount(entry.refunded)],
+                ["For", original && h("a", { href: `#/entry/${original.block}${reference ? `/${reference}` : ""}` },
+                    describe(original), original.memo && [": ", quoted(original.memo)])],
+                ["Ledger record", block],
             ]),
             isOwn && entry.refundable !== null && refund(open, entry, entry.refundable),
             entry.id && !entry.reason && section("Receipt",

@@ -2,6 +2,8 @@
 import { h, show } from "../dom.js";
 import { draftFor, find, findByTransfer, isDebit } from "./drafts.js";
 import { draftOfHeld } from "./held.js";
+import { entryAt } from "./history.js";
+import { onNewBlocks } from "./ledger-watch.js";
 import { followOrder } from "./order.js";
 import { LOST, heldOutlook, outlook } from "./outlook.js";
 import { action, actions, facts, failure, form, hint, link, note, page, replace } from "./parts.js";
@@ -52,8 +54,8 @@ const notice = (tone, texts) => texts.some(Boolean) && note(tone, texts.filter(B
 
 const home = () => link("#/", "Back to overview");
 
-/** @param {Draft} draft @param {Payment} payment @param {boolean} isEarlier */
-function finished(draft, payment, isEarlier) {
+/** @param {Draft} draft @param {Payment} payment @param {boolean} isEarlier @param {Element} refund */
+function result(draft, payment, isEarlier, refund) {
     const unconfirmed = caveat(payment);
     const verb = !isPayment(draft) ? "done"
         : draft.route === "/withdrawals" ? "withdrawn" : draft.title === "correction" ? "given back" : "paid";
@@ -71,9 +73,20 @@ function finished(draft, payment, isEarlier) {
         : "It is recorded in the ledger.";
     return page(verb[0].toUpperCase() + verb.slice(1),
         draft.shortfall && payment.kind !== "CORRECTION" ? note("bad", draft.shortfall)
-        : note("good", isEarlier ? earlier : now),
+        : note("good", isEarlier ? earlier : now), refund,
         notice("plain", [...remarks(payment), unconfirmed]), summary(draft),
         actions(isPayment(draft) && link(`#/entry/${payment.block}`, "Details and receipt"), home()));
+}
+
+/** @param {Draft} draft @param {Payment} payment @param {boolean} isEarlier @returns {Screen} */
+function finished(draft, payment, isEarlier) {
+    const refund = h("div", { role: "status" });
+    async function findRefund() {
+        const entry = draft.payee && payment.block !== null ? await entryAt(payment.block) : null;
+        show(refund, entry?.refunded && note("warn", `${draft.payee} has since refunded ${amount(entry.refunded)}.`,
+            isRequest(draft) && " If that is due again, ask for a new link."));
+    }
+    return { element: result(draft, payment, isEarlier, refund), update: onNewBlocks(0, findRefund) };
 }
 
 /** @param {Draft} draft @param {boolean} isUnsure @param {boolean} hasTwin */
@@ -182,7 +195,7 @@ function screenOf({ draft, view }, order) {
         case "held":
             return { element: held(draft, view, order) };
         case "finished":
-            return { element: finished(draft, view.payment, view.isEarlier) };
+            return finished(draft, view.payment, view.isEarlier);
         case "refused":
             return { element: page(`This ${draft.title} cannot be made`, failure(view.error), summary(draft), home()) };
         default:

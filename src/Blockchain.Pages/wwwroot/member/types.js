@@ -5,7 +5,7 @@
  * @typedef {{ party: Party, amount: string, reasons: string[] | null }} PartyAmount
  * @typedef {{ id: string | null, unixMs: number, kind: string, other: Party | null, amount: string, memo: string,
  *     block: number | null, reason: string | null, refundable: string | null, canCancel: boolean,
- *     balance: string | null, valueDate: string | null }} Entry
+ *     balance: string | null, valueDate: string | null, refunded: string | null, original: number | null }} Entry
  * @typedef {{ entry: Entry, canSend: boolean, isPaid: boolean }} HeldEntry
  * @typedef {{ entries: Entry[], next: number | null, end: number }} EntryPage
  * @typedef {{ ledger: string, owner: Party, balance: string, creditLimit: string, available: string, pending: Entry[],
