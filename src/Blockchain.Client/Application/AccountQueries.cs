@@ -25,7 +25,11 @@ public sealed record Party(string Name, string Reference, string DisplayName, bo
 public sealed record AccountOverview(
     string Ledger, Party Owner, string Balance, string CreditLimit, string Available,
     IReadOnlyList<AccountEntry> Pending, int PendingCount, bool IsRecoverable, bool HasApprovals, int ApprovalsDue,
-    string PublicKey, IReadOnlyList<HeldEntry> Held, int HeldCount, string Bank);
+    string PublicKey, IReadOnlyList<HeldEntry> Held, int HeldCount, string Bank)
+{
+    /// <summary>Whether it has guardians, but too few of them are still open to approve anything.</summary>
+    public bool HasLostGuardians { get; init; }
+}
 
 /// <summary>A stored transfer that waits for its owner. Until the client has joined, it cannot be canceled or sent.
 /// </summary>
@@ -78,7 +82,10 @@ public sealed class AccountQueries(IClientSession session)
             [.. pending.Take(MaxPendingShown).Select(DescribePending)], pending.Length, ledger.IsRecoverable(own),
             HasApprovals: !own.Mandate.Approvals.IsEmpty,
             ApprovalsDue: ledger.Accounts.Sum(ward => CountDue(ward.Mandate, own.Id)), $"{own.PublicKey}",
-            [.. held.Take(MaxPendingShown).Select(each => Describe(each, process))], held.Length, session.BankAddress);
+            [.. held.Take(MaxPendingShown).Select(each => Describe(each, process))], held.Length, session.BankAddress)
+        {
+            HasLostGuardians = own.Mandate.Guardians.Threshold > 0 && !ledger.IsRecoverable(own),
+        };
 
         AccountEntry DescribePending(Transfer transfer) => process.HoldOf(transfer.Id) == HoldState.None
             ? Describe(transfer, process)

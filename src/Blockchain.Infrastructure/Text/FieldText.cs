@@ -29,6 +29,9 @@ public static partial class FieldText
             AmountFault.NotPositive when allowZero =>
                 number.Contains('-') ? $"{Excerpt(text)} is refused: the amount must be 0 or more." : null,
             AmountFault.NotPositive => $"the amount must be positive, not {Excerpt(text)}.",
+            AmountFault.NotANumber when Grouped().IsMatch($"{number}.0") =>
+                $"{Excerpt(text)} is refused: the comma is ambiguous. If it separates thousands, write "
+                    + $"{Excerpt(number.Replace(",", null))}.",
             var fault => $"{Excerpt(text)} is refused: {Money.Describe(fault)}.",
         };
     }

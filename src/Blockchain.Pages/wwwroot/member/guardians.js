@@ -9,6 +9,8 @@ import { named, namedList } from "./words.js";
 
 /** @typedef {import("./types.js").Party} Party */
 
+export const LOST_GUARDIANS = "Too few of your guardians still have an account, so they cannot replace a lost key.";
+
 /** @param {import("./types.js").Open} open @param {import("./types.js").Mandate} mandate @param {Party[]} parties */
 function chooser(open, mandate, parties) {
     const guardians = picker("Guardians", "checkbox", parties, mandate.guardians);
@@ -45,6 +47,7 @@ export async function guardiansScreen(open) {
                 + "this, talk to them at once. Changing your guardians cancels it.")),
             (mandate.warnings ?? []).map(warning => note("plain", `Warning: ${warning}`)),
             await openApprovals(open, mandate.approvals, wards),
+            open.account.hasLostGuardians && note("warn", LOST_GUARDIANS),
             section("Your guardians", mandate.threshold === 0 ? hint("You have none.")
                 : [h("p", {}, `Any ${mandate.threshold} of these must agree:`), namedList(among(mandate.guardians))],
             h("details", {}, h("summary", {}, "Choose guardians"), chooser(open, mandate, parties))),

@@ -5,6 +5,7 @@ import { cancel, cancelAllHeld } from "./cancellations.js";
 import { claimNotice } from "./claims.js";
 import { disputeNote } from "./copy-gap.js";
 import { isDebit, lookUp, lost, record, refreshOpen, unanswered } from "./drafts.js";
+import { LOST_GUARDIANS } from "./guardians.js";
 import { entryParts, historyList } from "./history.js";
 import { host } from "./host.js";
 import { onNewBlocks } from "./ledger-watch.js";
@@ -79,6 +80,8 @@ function notices(open, paid) {
         missingLists(account).map(list => listNotice(account, list)),
         account.hasApprovals && notice("bad", "A guardian has approved a change to your account.", "#/guardians",
             "Check it"),
+        account.hasLostGuardians && !account.owner.isClosed
+            && notice("warn", LOST_GUARDIANS, "#/guardians", "Choose others"),
         account.approvalsDue > 0 && notice("plain",
             `You are asked to approve ${count(account.approvalsDue, "request")} as a guardian.`, "#/guardians",
             "Review"),
@@ -161,7 +164,7 @@ export function overviewScreen(/** @type {Open} */ open) {
     let paid = new Set();
     const watchForResults = onNewBlocks(0, async now => paid = await findPaid(now.account));
     return {
-        element: page(named(open.account.owner), attention, balance,
+        element: page(named(open.account.owner), balance, attention,
             actions(!open.account.owner.isClosed && link("#/pay", "Pay someone", true),
                 link("#/statement", "Download a statement")),
             confirmed, outcome, waits, section("History", history.element)),

@@ -3,7 +3,7 @@ import { normalizeAmount } from "../amounts.js";
 import { $, h, show } from "../dom.js";
 import { Failure } from "./api.js";
 import { host } from "./host.js";
-import { fold, named, sentence, verbatim } from "./words.js";
+import { fold, namedWithState, sentence, verbatim } from "./words.js";
 
 /** @typedef {import("./types.js").Party} Party */
 /** @typedef {"good" | "warn" | "bad" | "plain"} Tone */
@@ -130,7 +130,7 @@ export function picker(legend, type, parties, initial = []) {
             chosen[box.checked ? "add" : "delete"](party.name);
             summarize();
         });
-        return h("label", {}, box, named(party));
+        return h("label", {}, box, namedWithState(party));
     }
 
     function filter() {

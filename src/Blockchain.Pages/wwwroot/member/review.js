@@ -1,4 +1,5 @@
 // The screens of an order: its review, confirmation and result.
+import { cents, money } from "../amounts.js";
 import { h, show } from "../dom.js";
 import { draftFor, find, findByTransfer, isDebit } from "./drafts.js";
 import { draftOfHeld } from "./held.js";
@@ -122,16 +123,26 @@ function reviewNotice(draft, { payment, twin, cause, isUnsure }) {
     return notice(problems ? "bad" : "plain", [problems, ...remarks(payment), draft.caution]);
 }
 
+/** @param {Draft} draft @param {import("./types.js").Account} account */
+function debtNotice(draft, { balance }) {
+    const debt = isDebit(draft) ? cents(String(draft.body.amount)) - cents(balance) : 0n;
+    return debt > 0n && note("warn",
+        `Your balance is ${amount(balance)}, so you will owe the group ${amount(money(debt))}.`);
+}
+
 /** @param {Draft} draft @param {View & { name: "review" }} view @param {Controls} order @returns {OrderScreen} */
 function ask(draft, view, order) {
     const discard = h("button", { type: "button", onclick: order.discard }, "Cancel");
     const edit = FORMS[draft.route] && !isRequest(draft) && draft.sentMs === undefined
         && link(`${FORMS[draft.route]}/${draft.key}`, "Change");
     const notes = h("div", { role: "status" }, reviewNotice(draft, view));
+    const debt = h("div", { role: "status" });
+    const isReady = view.payment.status === "READY";
     return {
-        element: page(`Review this ${draft.title}`, summary(draft), notes, view.payment.status === "READY"
+        element: page(`Review this ${draft.title}`, summary(draft), notes, debt, isReady
             ? form([hint("Nothing happens until you confirm.")], "Confirm", order.confirm, edit, discard)
             : actions(edit, discard)),
+        update: now => show(debt, isReady && debtNotice(draft, now.account)),
 
         // The buttons keep the focus. A new twin replaces the screen, so that it is not confirmed unread.
         revise({ draft: now, view: next }) {

@@ -1,4 +1,5 @@
 // The screen for a withdrawal, which leads to its review.
+import { cents } from "../amounts.js";
 import { show } from "../dom.js";
 import { find } from "./drafts.js";
 import { preview } from "./order.js";
@@ -51,7 +52,9 @@ export function withdrawScreen(open, key) {
             field("Amount", sum, "For example, 7.50"),
             field("Memo (optional)", memo, MEMO_HELP),
         ], "Review", submit)),
-        update: ({ account }) => show(available, `You can withdraw ${amount(account.available)}`
-            + `${account.pendingCount > 0 ? ", less your pending payments" : ""}.`),
+        update: ({ account }) => show(available, cents(account.creditLimit) > 0n
+            ? `Your balance is ${amount(account.balance)}. By going into debt, you can withdraw up to `
+            : "You can withdraw ",
+        amount(account.available), account.pendingCount > 0 ? ", less your pending payments." : "."),
     };
 }

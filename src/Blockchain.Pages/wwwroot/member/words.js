@@ -109,8 +109,11 @@ export const named = party => h("span", { class: "party", translate: "no" },
     party.displayName && [quoted(party.displayName), " "],
     h("span", { class: party.displayName ? "handle" : null }, party.name));
 
+/** @param {import("./types.js").Party} party */
+export const namedWithState = party => h("span", {}, named(party), party.isClosed && " (closed)");
+
 /** @param {import("./types.js").Party[]} parties */
-export const namedList = parties => h("ul", {}, parties.map(party => h("li", {}, named(party))));
+export const namedList = parties => h("ul", {}, parties.map(party => h("li", {}, namedWithState(party))));
 
 /** What an entry is, with the other account. @param {import("./types.js").Entry} entry */
 export function subject(entry) {

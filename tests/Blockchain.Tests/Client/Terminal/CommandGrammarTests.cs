@@ -127,6 +127,7 @@ public sealed class CommandGrammarTests
     [InlineData("0.00", "the amount must be positive, not 0.00.")]
     [InlineData("NaN", "NaN is refused: the amount is not a number such as 12 or 12.50.")]
     [InlineData("1e9", "1e9 is refused: the amount is not a number such as 12 or 12.50.")]
+    [InlineData("1,200", "1,200 is refused: the comma is ambiguous. If it separates thousands, write 1200.")]
     [InlineData("1,5", "1,5 is refused: the amount is not a number such as 12 or 12.50.")]
     [InlineData("1\u00a0000", "1\u00a0000 is refused: the amount is not a number such as 12 or 12.50.")]
     [InlineData("1\u202f000", "1\u202f000 is refused: the amount is not a number such as 12 or 12.50.")]
