@@ -136,6 +136,11 @@ public sealed class MemberClient(ClientOptions options, IPagePlatform platform, 
             }
 
             await StopAsync(new Stage(new(Running: new RunningState(host.Name) { IsReplacingKey = true })));
+            if (StoppedName is not null)
+            {
+                throw new CliException(ExitCode.Failed, "the account stopped, so your key was not replaced.");
+            }
+
             try
             {
                 await Task.Run(() => KeyReplacement.RunAsync(options.DataDirectory, host.FolderName, null, stopping));
@@ -325,8 +330,7 @@ public sealed class MemberClient(ClientOptions options, IPagePlatform platform, 
             if (host.Completion.Exception?.InnerException is StoreFaultException fault)
             {
                 // Pending transfers may be lost. This also prints the error, in case another stage follows.
-                Stage failed = Failed(host.FolderName, fault, host);
-                _stage = next ?? failed;
+                _stage = Failed(host.FolderName, fault, host);
             }
         }
     }

@@ -215,20 +215,24 @@ public sealed class PaysOnceTests(Chromium browser)
         maria.ExpectNoErrors();
     }
 
-    /// <summary>Both closing the account and quitting report that a pending payment may be lost.</summary>
+    /// <summary>Closing, replacing the key and quitting each report that a pending payment may be lost.</summary>
     private static async Task StopWithReplacedLogAsync(Visit maria)
     {
         string intents = maria.Home.Sub("clients", "maria", "intents.log");
-        FileSwap.Apply(intents);
-        await maria.SendAsync("POST /page/close");
-        await maria.SeeAsync("intents.log was deleted, moved or replaced");
-        await maria.PressAsync("Try again");
-        await maria.SeeAsync("It is too late to cancel this.");
+        string key = $"{(await maria.RunningAsync())["publicKey"]}";
+        foreach (string stop in (string[])["close", $"new-key?publicKey={key}"])
+        {
+            FileSwap.Apply(intents);
+            await maria.SendAsync($"POST /page/{stop}");
+            await maria.SeeAsync("intents.log was deleted, moved or replaced");
+            await maria.PressAsync("Try again");
+            await maria.SeeAsync("It is too late to cancel this.");
+        }
 
         FileSwap.Apply(intents);
         maria.Process.Signal(UnixSignal.Terminate);
         (await maria.Process.WaitForExitAsync()).ExitCode.Should().Be(1);
-        maria.Process.Errors.Text.Should().Match("*intents.log was*intents.log was*");
+        maria.Process.Errors.Text.Should().Match("*intents.log was*intents.log was*intents.log was*");
         await maria.KillClientAsync();
         await maria.StartClientAsync();
         await maria.Page.GotoAsync(maria.Url.ToString());
