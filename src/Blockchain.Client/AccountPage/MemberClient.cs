@@ -317,7 +317,11 @@ public sealed class MemberClient(ClientOptions options, IPagePlatform platform, 
         Console.Error.WriteLine($"{CliException.Prefix}{detail}");
         string folder = ClientFolder.PathOf(options.DataDirectory, name);
         StoredPayments stored = new(folder, closed?.Folder.Ledger, closed?.Folder.Intents.Unsettled ?? []);
-        StoppedState stopped = new(name, cause, detail, folder) { Payments = stored.List() };
+        StoppedState stopped = new(name, cause, detail, folder)
+        {
+            Payments = stored.List(),
+            Balance = closed?.Folder.Ledger.Find(closed.Folder.Identity.Id)?.Balance.ToString(),
+        };
         return new Stage(new PageState(Stopped: stopped), name, Exit: exit, Stored: stored);
     }
 

@@ -31,7 +31,9 @@ public sealed class ReplaceKeyTests(Chromium browser)
             (await copy.WaitForExitAsync()).ExitCode.Should().Be(0);
         }
 
-        await maria.PressAsync("Try again");
+        (await maria.Page.InnerTextAsync(".figures")).Should().MatchRegex(@"Last known balance\s+4[12]\.50");
+        await maria.CheckOnPhoneAsync("superseded");
+        await maria.PressAsync("Use it here");
 
         await maria.PressAsync("Replace my key");
         await maria.SeeAsync("Your earlier backups stop working.");

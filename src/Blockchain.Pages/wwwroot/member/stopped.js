@@ -3,11 +3,11 @@ import { h, list, show } from "../dom.js";
 import { closeAccount, post } from "./api.js";
 import { backupSection, evidenceButton } from "./backup.js";
 import { host } from "./host.js";
-import { action, actions, copyButton, facts, field, failure, hint, link, note, page, section } from "./parts.js";
+import { action, actions, copyButton, facts, field, failure, form, hint, link, note, page, section } from "./parts.js";
 import { rejoinSection } from "./rejoin.js";
 import { repairSection } from "./repair.js";
 import { forgetCanceling, storedHistory, storedPayments } from "./stored.js";
-import { checkCode, here, onHere, runner } from "./words.js";
+import { amount, checkCode, here, onHere, runner } from "./words.js";
 
 const CHECK_MS = 3000;
 const RETRY_MS = 10_000;
@@ -37,9 +37,6 @@ const CAUSES = {
         "It has been replaced, so a backup from before that does not work either. If you did not expect this, tell your "
         + "treasurer at once. To restore a newer backup or to recover the account, choose \"Start over\"."],
     "name-taken": [`The key of this account is not ${onHere()}`, KEY_GONE],
-    "superseded": ["Your account was opened somewhere else",
-        "It works in one place at a time. If you did not open it, choose \"Try again\", replace your key under "
-        + "Settings, and tell your treasurer at once."],
     "other-ledger": ["Your bank is no longer here", "Its address now serves another ledger. Ask your treasurer what "
         + "has happened. If your group has moved to a new ledger, you need a new personal invitation."],
     "key-unconfirmed": ["The bank has not confirmed your new key yet", `For now, ${here()} keeps the old key and the `
@@ -58,18 +55,32 @@ export const quitButton = () => !host.isTab && action("Quit the program", () => 
 
 const startOver = (label = "Start over") => action(label, closeAccount);
 
+/** @param {string} name */
+function reopen(name) {
+    forgetCanceling();
+    return post("/page/open", { name });
+}
+
+/** It never reopens by itself, or two visible pages would take the account from each other.
+ * @param {import("./types.js").Stopped} stopped */
+const supersededScreen = stopped => page("Your account was opened somewhere else",
+    stopped.balance && h("dl", { class: "card figures" },
+        h("div", {}, h("dt", {}, "Last known balance"), h("dd", { class: "figure" }, amount(stopped.balance)))),
+    form([h("p", {}, "It works in one place at a time.")], "Use it here", () => reopen(stopped.name)),
+    hint("If that was not you, use it here, replace your key under Settings, and tell your treasurer at once."),
+    storedPayments(stopped), actions(startOver("Use another account"), quitButton()));
+
 /** @param {import("./types.js").Stopped} stopped @returns {HTMLElement} */
 export function stoppedScreen(stopped) {
     const { name, cause, detail, folder, page: other } = stopped;
+    if (cause === "superseded") {
+        return supersededScreen(stopped);
+    }
     const [title, advice] = CAUSES[cause]
         ?? ["Your account could not be opened", "Try again, or show this page to your treasurer. If your key is lost, "
             + "choose \"Start over\" to restore or recover it."];
     const isAlarm = cause === "alarm" || cause === "forked";
     const isDamaged = cause === "damaged";
-    const reopen = () => {
-        forgetCanceling();
-        return post("/page/open", { name });
-    };
 
     // The client's own words may name commands and files, which a tab does not have.
     const own = isDamaged ? detail.replace(/ Move .*/, "") : detail;
@@ -77,7 +88,7 @@ export function stoppedScreen(stopped) {
     const evidence = host.isTab ? "The records in this browser. Do not clear its site data."
         : `The files chain.log and checkpoint in ${folder}. The other files there are secret.`;
     const element = page(title, h("div", { role: "alert" }, note(cause === "unreachable" ? "warn" : "bad", advice)),
-        actions(other ? link(other, "Go to it", true) : action("Try again", reopen),
+        actions(other ? link(other, "Go to it", true) : action("Try again", () => reopen(name)),
             startOver(isAlarm ? "Use another account" : undefined), quitButton()),
         storedPayments(stopped), isAlarm && rejoinSection(name), isDamaged && repairSection(name),
         READABLE.includes(cause) && storedHistory(name),
@@ -89,7 +100,7 @@ export function stoppedScreen(stopped) {
     if (cause === "unreachable") {
         // An attempt redraws the screen, so none is made while the member copies a recovery text.
         const timer = setInterval(() => element.isConnected
-            ? element.querySelector("textarea") || reopen().catch(() => {}) : clearInterval(timer), RETRY_MS);
+            ? element.querySelector("textarea") || reopen(name).catch(() => {}) : clearInterval(timer), RETRY_MS);
     }
     element.classList.toggle("alarm", isAlarm);
     return element;

@@ -29,7 +29,7 @@
  * @typedef {{ name: string, publicKey: string, threshold: number, guardians: string[], approvers: string[] }} Recovery
  * @typedef {{ entry: Entry, isHeld: boolean, isLost: boolean, batch: string | null }} StoredPayment
  * @typedef {{ name: string, cause: string, detail: string, folder: string, page: string | null,
- *     payments: StoredPayment[], canCancel: boolean }} Stopped
+ *     payments: StoredPayment[], canCancel: boolean, balance: string | null }} Stopped
  * @typedef {{ accounts: string[] | null, invitation: string | null, recovery: Recovery | null, running: Running | null,
  *     stopped: Stopped | null }} State
  * @typedef {{ owner: Party, balance: string, creditLimit: string, threshold: number, guardians: Party[],
