@@ -320,7 +320,9 @@ public sealed class MemberClient(ClientOptions options, IPagePlatform platform, 
         StoppedState stopped = new(name, cause, detail, folder)
         {
             Payments = stored.List(),
-            Balance = closed?.Folder.Ledger.Find(closed.Folder.Identity.Id)?.Balance.ToString(),
+            Balance = closed is { Session.UnfinishedDownload: null, Folder: var own }
+                ? own.Ledger.Find(own.Identity.Id)?.Balance.ToString()
+                : null,
         };
         return new Stage(new PageState(Stopped: stopped), name, Exit: exit, Stored: stored);
     }

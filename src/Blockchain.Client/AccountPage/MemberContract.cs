@@ -75,7 +75,7 @@ public sealed record StoppedState(string Name, string Cause, string Detail, stri
 {
     public IReadOnlyList<StoredPayment> Payments { get; init; } = [];
 
-    /// <summary>The balance in its own records; null if they could not be read.</summary>
+    /// <summary>The balance in its own records; null if they are unreadable or incomplete.</summary>
     public string? Balance { get; init; }
 
     /// <summary>Whether the bank has excluded the client, which therefore has no request that can still be applied.

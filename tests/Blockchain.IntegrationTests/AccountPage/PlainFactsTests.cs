@@ -1,4 +1,3 @@
-using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests;
 using Blockchain.WebTests.Support;
 using Microsoft.Playwright;
@@ -58,13 +57,13 @@ public sealed class PlainFactsTests(Chromium browser)
                 const { splitSearch } = await import("/member/search.js");
                 const entries = [[5, "1.00"], [15, "1.00"], [20, "5.00"]].map(([day, amount]) =>
                     ({ day, unixMs: new Date(2027, 0, day, 5, 5).getTime(), kind: "DEPOSIT", amount, memo: "" }));
-                return ["Jan 5", "Jan 15, 2027", "20. january", "Feb 5"].flatMap(text => {
+                return ["Jan 5", "Jan 15, 2027,", "20. Jan.", "Jan 05", "Feb 5"].flatMap(text => {
                     const { forClient, matches } = splitSearch(text);
                     return forClient ? [-1] : entries.filter(matches).map(entry => entry.day);
                 });
             }
             """);
 
-        days.Should().Equal(5, 20, 15, 20);
+        days.Should().Equal(5, 20, 15, 20, 5);
     }
 }

@@ -31,7 +31,7 @@ public sealed class RequestTests(Chromium browser)
         await maria.CheckOnPhoneAsync("request-paste");
         await PasteAsync(maria, $"{link} or {await MakeAsync(bob, "1")}");
         await maria.SeeAsync("This has several request links.");
-        await PasteAsync(maria, $"Pizza #3: <{link[..70]}\n{link[70..]}> again: {link} face it.");
+        await PasteAsync(maria, $"Pizza #3: <{link[..70]}\n{link[70..]}> again: {link} face {link[..40]}…");
         await maria.OnAsync("Review this");
         (await maria.Page.InnerTextAsync("main")).Should()
             .ContainAll("María García", "Bob Stone", "7.50", Memo, "Anyone can make");
@@ -60,10 +60,10 @@ public sealed class RequestTests(Chromium browser)
         await maria.SeeAsync("bob has since refunded 2.00.");
         await maria.CheckOnPhoneAsync("request-refunded");
         await maria.GoAsync("Overview", "María García");
-        await maria.SeeAsync("2.00 was given back");
         await maria.PressAsync("Refund from");
         await maria.PressAsync("Payment of 7.50 on");
         await maria.OnAsync("To Bob Stone");
+        (await maria.Page.InnerTextAsync(".facts")).Should().MatchRegex(@"Given back\s+2\.00");
         maria.ExpectNoErrors();
     }
 

@@ -230,7 +230,7 @@ public sealed class TabDurabilityTests(Chromium browser) : IAsyncLifetime
             })
             """);
         await _bob.Page.GotoAsync(review.Split('#')[0]);
-        await _bob.PressAsync("See what happened");
+        await _bob.PressAsync("See the result");
         await _bob.OnAsync("Paid");
         await ExpectPaidOnceAsync();
     }

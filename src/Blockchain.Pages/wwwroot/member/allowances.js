@@ -2,7 +2,7 @@
 import { cents, money } from "../amounts.js";
 import { h, show } from "../dom.js";
 import { get } from "./api.js";
-import { onNewBlocks } from "./ledger-watch.js";
+import { loader, onNewBlocks } from "./ledger-watch.js";
 import { preview } from "./order.js";
 import { renewLink } from "./owed.js";
 import { action, actions, amountIn, amountInput, field, form, hint, link, page, picker, section } from "./parts.js";
@@ -52,11 +52,9 @@ async function renewal(open, name) {
             async () => allow(open, collector, amountIn(limit)), link("#/allowances", "All allowances")));
 }
 
-/** The allowances that the account has given, and those that it has received. @param {Open} open */
-async function readLists(open) {
-    /** @type {[import("./types.js").Mandate, Party[], Party[]]} */
-    const [{ allowances }, parties, lowPayers] =
-        await Promise.all([get("/mandate"), others(open), get("/page/low-payers")]);
+/** The allowances that the account has given, and those that it has received.
+ * @param {Open} open @param {[import("./types.js").Mandate, Party[], Party[]]} data */
+function listsOf(open, [{ allowances }, parties, lowPayers]) {
     const byName = new Map(parties.map(party => [party.name, party]));
     const low = new Set(lowPayers.map(party => party.name));
 
@@ -75,7 +73,7 @@ async function readLists(open) {
         cents(remaining) > 0n && action("Stop", () => allow(open, party, "0"))));
     const received = rows("payer", party =>
         low.has(party.name) && h("span", { class: "bad" }, "Too little for the last collection again"));
-    return { parties, given, received };
+    return { given, received };
 }
 
 /** @param {Open} open @param {string} [renewed] A collector's name, as it is in the URL.
@@ -86,15 +84,15 @@ export async function allowancesScreen(open, renewed) {
     }
 
     const [own, theirs] = [h("div"), h("div")];
-    async function load() {
-        const { parties, given, received } = await readLists(open);
+    const load = loader(() => Promise.all([get("/mandate"), others(open), get("/page/low-payers")]), data => {
+        const { given, received } = listsOf(open, data);
         show(own, given.length > 0 ? h("ul", { class: "items" }, given) : hint("Nobody."));
         show(theirs,
             received.length > 0 && section("You may collect from them", h("ul", { class: "items" }, received)));
-        return parties;
-    }
+    });
 
-    const [collector, limit] = [picker("Who may collect?", "radio", await load()), amountInput()];
+    const [, parties] = await load();
+    const [collector, limit] = [picker("Who may collect?", "radio", parties), amountInput()];
     return {
         element: page("Allowances",
             hint("An allowance lets another account collect from yours, for example your group's dues."),

@@ -23,7 +23,6 @@ export const entryParts = (entry, state) => [
         entry.memo && quoted(entry.memo),
         h("span", { class: "soft" }, when(entry.unixMs)),
         entry.valueDate && h("span", { class: "soft" }, `Value date ${day(entry.valueDate)}`),
-        entry.refunded && h("span", { class: "soft" }, `${amount(entry.refunded)} was given back`),
         entry.reason && h("span", { class: "bad" }, `Not paid: ${reason(entry.reason)}`),
         state),
     cents(entry.amount) !== 0n && h("span", { class: "amounts" },

@@ -2,6 +2,22 @@
 
 /** @typedef {import("./types.js").Open} Open */
 
+/** Makes a function that reads, and draws only what has changed. Drawing drops the focus and any error that shows.
+ * @template T @param {() => Promise<T>} read @param {(data: T) => void} draw */
+export function loader(read, draw) {
+    let [drawn, reads] = ["", 0];
+    return async () => {
+        const own = ++reads;
+        const data = await read();
+        const text = JSON.stringify(data);
+        if (own === reads && text !== drawn) {
+            drawn = text;
+            draw(data);
+        }
+        return data;
+    };
+}
+
 /** Makes a screen's `update`, which reloads whenever the client has verified more blocks.
  * @param {number} loaded How many blocks the screen reflects; 0 to load at once.
  * @param {(open: Open) => Promise<unknown>} reload */

@@ -2,7 +2,7 @@
 import { cents, money, sum } from "../amounts.js";
 import { count, h, show } from "../dom.js";
 import { get, post, send } from "./api.js";
-import { onNewBlocks } from "./ledger-watch.js";
+import { loader, onNewBlocks } from "./ledger-watch.js";
 import { action, actions, form, hint, link, note, page, section } from "./parts.js";
 import { amount, caveat, quoted, reason, sentence } from "./words.js";
 
@@ -63,6 +63,7 @@ const rowList = (rows, side, controls) => [
 /** @param {import("./types.js").Open} open @returns {Promise<import("./types.js").Screen>} */
 export async function owedScreen(open) {
     const [outcome, content] = [h("div", { role: "status" }), h("div", { class: "stack" })];
+    const load = loader(() => get("/owed"), draw);
 
     /** @param {string} [row] */
     async function collect(row) {
@@ -70,7 +71,7 @@ export async function owedScreen(open) {
         const { status, transfers } = await post("/owed/collect", { row, strict: !row });
         const paid = transfers.filter(each => each.status === "SUCCESS");
         const result = paid.length > 0 ? `Collected ${total(paid)}.` : "Nothing could be collected.";
-        await report(status === "PENDING" ? "Waiting for the bank. See Pending on the overview." : result);
+        await report(status === "PENDING" ? "Sent. Each row leaves this list when the bank has collected it." : result);
     }
 
     /** @param {OwedRow} row */
@@ -91,9 +92,8 @@ export async function owedScreen(open) {
         show(outcome, note("plain", result));
     }
 
-    async function load() {
-        /** @type {{ owed: OwedRow[], claims: OwedRow[], localCopy?: boolean, incomplete?: boolean }} */
-        const { owed, claims, ...copy } = await get("/owed");
+    /** @param {{ owed: OwedRow[], claims: OwedRow[], localCopy?: boolean, incomplete?: boolean }} answer */
+    function draw({ owed, claims, ...copy }) {
         const due = owed.filter(row => !row.sent);
         show(content, copy.localCopy && note("plain", caveat(copy)),
             section("Owed to you", owed.length === 0 ? hint("Nothing.") : rowList(owed, "payer", controls)),

@@ -56,7 +56,7 @@ export function newRequest({ ledger, owner }, amount, memo) {
 /** Whether it claims to be a request, which may be damaged. @param {string} fragment */
 export const isRequest = fragment => fragment.startsWith(ROUTE);
 
-/** The different requests in a message, whose links may be wrapped over several lines. They may be damaged.
+/** The different fragments in a message that claim to be requests. Its links may be wrapped over several lines.
  * @param {string} message */
 export const fragmentsIn = message =>
     [...new Set(message.replace(/\s/g, "").match(/#\/request\/(?:\w+\.\w+\.[\w-]+\.\w{8})?/g))];

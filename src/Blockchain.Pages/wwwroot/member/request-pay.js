@@ -58,12 +58,13 @@ export function payRequestScreen(open, request) {
 export function pasteRequestScreen() {
     const pasted = h("textarea", { required: true, rows: 4, spellcheck: "false" });
     async function submit() {
-        const [fragment, another] = fragmentsIn(pasted.value);
+        const found = fragmentsIn(pasted.value);
+        const [fragment, another] = found.filter(readRequest);
         if (another) {
             throw new Error("This has several request links. Paste only one.");
         }
-        if (!fragment || !readRequest(fragment)) {
-            throw new Error(fragment ? DAMAGED : "This is not a request link.");
+        if (!fragment) {
+            throw new Error(found.length > 0 ? DAMAGED : "This is not a request link.");
         }
         location.hash = fragment;
     }

@@ -1,5 +1,5 @@
 // The screens of an order: its review, confirmation and result.
-import { cents, money } from "../amounts.js";
+import { cents, money, sum } from "../amounts.js";
 import { h, show } from "../dom.js";
 import { draftFor, find, findByTransfer, isDebit } from "./drafts.js";
 import { draftOfHeld } from "./held.js";
@@ -84,7 +84,8 @@ function finished(draft, payment, isEarlier) {
     const refund = h("div", { role: "status" });
     async function findRefund() {
         const entry = draft.payee && payment.block !== null ? await entryAt(payment.block) : null;
-        show(refund, entry?.refunded && note("warn", `${draft.payee} has since refunded ${amount(entry.refunded)}.`,
+        show(refund, entry?.refunded && note("warn",
+            `${entry.other?.name} has since refunded ${amount(entry.refunded)}.`,
             isRequest(draft) && " If that is due again, ask for a new link."));
     }
     return { element: result(draft, payment, isEarlier, refund), update: onNewBlocks(0, findRefund) };
@@ -101,13 +102,13 @@ function doubt(draft, isUnsure, hasTwin) {
 }
 
 /** @param {import("./twins.js").Twin} twin */
-function describeTwin({ other, amount: sum, block, unixMs, isUnanswered }) {
+function describeTwin({ other, amount: signed, block, unixMs, isUnanswered }) {
     if (isUnanswered) {
         const order = other ? "a payment of this amount to this account" : "a withdrawal of this amount";
         return `You already confirmed ${order} on ${when(unixMs)}. That one may still go through.`;
     }
     const debit = other ? "sent this amount to this account" : "withdrew this amount";
-    const done = sum.startsWith("-") ? debit : "received this amount from this account";
+    const done = signed.startsWith("-") ? debit : "received this amount from this account";
     return `You already ${done} on ${when(unixMs)}.${block === null ? " That one is still pending or held." : ""}`;
 }
 
@@ -124,10 +125,11 @@ function reviewNotice(draft, { payment, twin, cause, isUnsure }) {
 }
 
 /** @param {Draft} draft @param {import("./types.js").Account} account */
-function debtNotice(draft, { balance }) {
-    const debt = isDebit(draft) ? cents(String(draft.body.amount)) - cents(balance) : 0n;
-    return debt > 0n && note("warn",
-        `Your balance is ${amount(balance)}, so you will owe the group ${amount(money(debt))}.`);
+function debtNotice(draft, { balance, pending: entries }) {
+    const debits = entries.map(entry => -cents(entry.amount)).filter(debit => debit > 0n);
+    const debt = isDebit(draft) ? sum([cents(String(draft.body.amount)), ...debits]) - cents(balance) : 0n;
+    return debt > 0n && note("warn", `Your balance is ${amount(balance)}, so `,
+        debits.length > 0 && "with your pending payments ", `you will owe the group ${amount(money(debt))}.`);
 }
 
 /** @param {Draft} draft @param {View & { name: "review" }} view @param {Controls} order @returns {OrderScreen} */

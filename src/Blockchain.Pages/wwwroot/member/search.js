@@ -30,27 +30,28 @@ const textOf = entry =>
 /** @param {Entry} entry */
 const datesOf = ({ unixMs, valueDate }) => valueDate ? [unixMs, Date.parse(`${valueDate}T12:00`)] : [unixMs];
 
-/** The number in "Jan 5, 2027" or "5. Jan."; undefined for another word. @param {string} word */
-const dayIn = word => /^(\p{Nd}{1,2})[.,]?$/u.exec(word)?.[1];
+/** A part of "Jan 5, 2027" or "5. Jan." without its punctuation. @param {string} word */
+const bare = word => fold(word).replace(/[.,]$/, "");
+
+/** @param {string} word */
+const isDay = word => /^\p{Nd}{1,2}$/u.test(bare(word));
 
 /** @param {Entry} entry @param {string} word */
-function has(entry, word) {
-    const day = dayIn(word);
-    return textOf(entry).includes(fold(day ?? word)) || datesOf(entry).some(unixMs =>
-        day ? when(unixMs, DAY).match(/\p{Nd}+/u)?.[0] === day : fold(month(unixMs)).includes(fold(word)));
-}
+const has = (entry, word) => textOf(entry).includes(bare(word)) || datesOf(entry).some(unixMs => isDay(word)
+    ? when(unixMs, DAY).match(/\p{Nd}+/u)?.[0] === bare(word).replace(/^0/, "")
+    : fold(month(unixMs)).includes(bare(word)));
 
 /** Splits a search into the words for the client, and a test for the entries that it returns. @param {string} text */
 export function splitSearch(text) {
     const words = text.split(/\s+/).filter(Boolean);
     const [subjects, months] = words.length > 0 ? vocabulary() : ["", ""];
     const isIn = (/** @type {string} */ known, /** @type {string} */ word) =>
-        /\p{L}/u.test(word) && known.includes(fold(word));
+        /\p{L}/u.test(word) && known.includes(bare(word));
 
     // Beside a month, a short number may be a day. Any other is an amount: 25 must not find all of 2025.
     const hasMonth = words.some(word => isIn(months, word));
     const own = words.filter(word =>
-        /^\p{Nd}{4}$/u.test(word) || isIn(`${subjects} ${months}`, word) || (hasMonth && dayIn(word)));
+        /^\p{Nd}{4}$/u.test(bare(word)) || isIn(`${subjects} ${months}`, word) || (hasMonth && isDay(word)));
     return {
         forClient: words.filter(word => !own.includes(word)).join(" "),
         matches: (/** @type {Entry} */ entry) => own.every(word => has(entry, word)),

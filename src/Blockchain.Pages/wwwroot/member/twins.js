@@ -1,6 +1,6 @@
 // A twin is another payment of the same amount to the same account, wherever it was made.
 import { address, get } from "./api.js";
-import { isDebit, lookUp, unanswered } from "./drafts.js";
+import { idempotencyKey, isDebit, lookUp, unanswered } from "./drafts.js";
 
 /**
  * @typedef {import("./types.js").Open} Open
@@ -38,9 +38,11 @@ async function findTwin({ account }, { id, name, amount }, enteredMs, verified) 
 
 /** Searches the confirmations that have no result. The client stores none of them while it waits for the bank.
  * @param {Open} open @param {Draft} draft @returns {Promise<Twin | undefined>} */
-async function findUnanswered({ account }, { key, payee, body }) {
+async function findUnanswered({ account }, draft) {
+    const { payee, body } = draft;
     for (const other of unanswered(account).filter(isDebit)) {
-        if (other.key !== key && other.payee === payee && other.body.amount === body.amount) {
+        if (idempotencyKey(other) !== idempotencyKey(draft)
+            && other.payee === payee && other.body.amount === body.amount) {
             const found = await lookUp(other).catch(() => null);
             if (!found || found.status === "PENDING") {
                 const unixMs = other.sentMs ?? other.createdMs;
