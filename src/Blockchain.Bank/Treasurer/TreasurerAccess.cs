@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Blockchain.Core.Ledger;
 using Blockchain.Hosting.Http;
 using Blockchain.Infrastructure;
 using Blockchain.Infrastructure.Files;
@@ -9,10 +10,13 @@ namespace Blockchain.Bank.Treasurer;
 
 /// <summary>Who may use the treasurer's page from another machine. Only hashes are stored, and every request reads
 /// them again. The commands write the invitation, and the server writes the key, which counts only for that invitation.
-/// So a sign-in that races with a revocation cannot undo it.</summary>
+/// So a sign-in that races with a revocation cannot undo it. Each treasurer has a name, and both files.</summary>
 public sealed class TreasurerAccess(string folder, TimeProvider time)
 {
     public const int InvitationDays = 7;
+
+    /// <summary>The name of a treasurer who was invited without one.</summary>
+    public const string DefaultName = "treasurer";
 
     private const int Format = 1;
     private const int SecretDigits = 64;
@@ -21,10 +25,6 @@ public sealed class TreasurerAccess(string folder, TimeProvider time)
 
     private string SitePath => Path.Combine(folder, "web-url");
 
-    private string InvitationPath => Path.Combine(folder, "invitation.json");
-
-    private string KeyPath => Path.Combine(folder, "key.json");
-
     /// <summary>Records where invitations lead.</summary>
     /// <param name="site">Null if the page is not offered to other machines.</param>
     public void Publish(Uri? site) => DurableFile.Replace(SitePath, Encoding.UTF8.GetBytes($"{site}"));
@@ -32,9 +32,18 @@ public sealed class TreasurerAccess(string folder, TimeProvider time)
     /// <returns>Null if the page was last started without a public address.</returns>
     public string? FindSite() => Read(SitePath) is [_, ..] site ? site : null;
 
+    /// <summary>Everyone who has been invited and not revoked.</summary>
+    public string[] Names() =>
+    [
+        .. Directory.EnumerateFiles(folder, "invitation*.json").Select(Path.GetFileNameWithoutExtension)
+            .Select(file => file!.Split('.', 2) is [_, var name] ? name : DefaultName).Distinct()
+            .Where(name => ClientName.IsValid(name) && File.Exists(InvitationPath(name))).Order(StringComparer.Ordinal),
+    ];
+
+    /// <summary>Ends the earlier access of this name, and of no other.</summary>
     /// <returns>The link, with its secret.</returns>
     /// <exception cref="CliException">The page has no public address.</exception>
-    public string Invite()
+    public string Invite(string name = DefaultName)
     {
         if (FindSite() is not { } site)
         {
@@ -45,29 +54,26 @@ public sealed class TreasurerAccess(string folder, TimeProvider time)
 
         string secret = RandomNumberGenerator.GetHexString(SecretDigits, lowercase: true);
         StoredInvitation invitation = new(Format, HashOf(secret), time.GetUtcNow().AddDays(InvitationDays));
-        Revoke();
+        Revoke(name);
         DurableFile.Replace(
-            InvitationPath, JsonSerializer.SerializeToUtf8Bytes(invitation, PageJson.Default.StoredInvitation),
+            InvitationPath(name), JsonSerializer.SerializeToUtf8Bytes(invitation, PageJson.Default.StoredInvitation),
             isPrivate: true);
         return $"{site}#treasurer-{secret}";
     }
 
-    /// <returns>Whether there was an invitation or a key.</returns>
-    public bool Revoke()
+    public void Revoke(string name)
     {
-        bool wasInvited = File.Exists(InvitationPath);
-        FolderOwner.Delete(InvitationPath);
-        FolderOwner.Delete(KeyPath);
+        FolderOwner.Delete(InvitationPath(name));
+        FolderOwner.Delete(KeyPath(name));
         DurableFile.FlushFolder(folder);
-        return wasInvited;
     }
 
-    /// <summary>Whether a key is the one that was registered with the current invitation.</summary>
-    public bool Admits(string? key) =>
-        key is not null && FindInvitation() is { } invitation && PartyGuard.IsSame(HashOf(key), FindKey(invitation));
+    /// <returns>The name whose current invitation has registered the key; null for none.</returns>
+    public string? FindHolder(string? key) => key is null ? null : Array.Find(Names(), name => Admits(name, key));
 
-    /// <summary>Whether a secret is that of the current invitation, even if it is used or expired.</summary>
-    public bool IsInvited(string? secret) => FindInvitation(secret) is not null;
+    /// <returns>The name whose current invitation has the secret, even if it is used or expired; null for none.
+    /// </returns>
+    public string? FindInvited(string? secret) => Array.Find(Names(), name => FindInvitation(name, secret) is not null);
 
     /// <summary>Registers a browser's key. Repeating that with the same key is harmless.</summary>
     /// <returns>False if the invitation is void, expired or used, or the key is malformed.</returns>
@@ -75,20 +81,20 @@ public sealed class TreasurerAccess(string folder, TimeProvider time)
     {
         lock (_signIn)
         {
-            if (FindInvitation(secret) is not { } invitation || key.Length != SecretDigits
-                || !key.All(char.IsAsciiHexDigitLower))
+            if (FindInvited(secret) is not { } name || FindInvitation(name, secret) is not { } invitation
+                || key.Length != SecretDigits || !key.All(char.IsAsciiHexDigitLower))
             {
                 return false;
             }
 
-            if (FindKey(invitation) is null && time.GetUtcNow() < invitation.Expires)
+            if (FindKey(name, invitation) is null && time.GetUtcNow() < invitation.Expires)
             {
-                StoredKey stored = new(Format, invitation.Hash, HashOf(key));
-                DurableFile.Replace(
-                    KeyPath, JsonSerializer.SerializeToUtf8Bytes(stored, PageJson.Default.StoredKey), isPrivate: true);
+                byte[] stored = JsonSerializer.SerializeToUtf8Bytes(
+                    new StoredKey(Format, invitation.Hash, HashOf(key)), PageJson.Default.StoredKey);
+                DurableFile.Replace(KeyPath(name), stored, isPrivate: true);
             }
 
-            return Admits(key);
+            return Admits(name, key);
         }
     }
 
@@ -107,18 +113,28 @@ public sealed class TreasurerAccess(string folder, TimeProvider time)
         }
     }
 
-    private StoredInvitation? FindInvitation() => Read(InvitationPath) is { } text
-        ? VersionedJson.Parse(text, PageJson.Default.StoredInvitation, Format, InvitationPath)
+    private string InvitationPath(string name) => PathOf("invitation", name);
+
+    private string KeyPath(string name) => PathOf("key", name);
+
+    private string PathOf(string kind, string name) =>
+        Path.Combine(folder, name == DefaultName ? $"{kind}.json" : $"{kind}.{name}.json");
+
+    private bool Admits(string name, string key) =>
+        FindInvitation(name) is { } invitation && PartyGuard.IsSame(HashOf(key), FindKey(name, invitation));
+
+    private StoredInvitation? FindInvitation(string name) => Read(InvitationPath(name)) is { } text
+        ? VersionedJson.Parse(text, PageJson.Default.StoredInvitation, Format, InvitationPath(name))
         : null;
 
-    private StoredInvitation? FindInvitation(string? secret) =>
-        secret is not null && FindInvitation() is { } found && PartyGuard.IsSame(HashOf(secret), found.Hash)
+    private StoredInvitation? FindInvitation(string name, string? secret) =>
+        secret is not null && FindInvitation(name) is { } found && PartyGuard.IsSame(HashOf(secret), found.Hash)
             ? found
             : null;
 
     /// <returns>The hash of the key that this invitation has registered; null for none.</returns>
-    private string? FindKey(StoredInvitation invitation) => Read(KeyPath) is { } text
-        && VersionedJson.Parse(text, PageJson.Default.StoredKey, Format, KeyPath) is var stored
+    private string? FindKey(string name, StoredInvitation invitation) => Read(KeyPath(name)) is { } text
+        && VersionedJson.Parse(text, PageJson.Default.StoredKey, Format, KeyPath(name)) is var stored
         && stored.Invitation == invitation.Hash
             ? stored.Hash
             : null;

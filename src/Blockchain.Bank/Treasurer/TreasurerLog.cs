@@ -6,13 +6,14 @@ namespace Blockchain.Bank.Treasurer;
 /// <summary>The bank's log does not say whether the operator or the treasurer has acted, so this one does. It never
 /// gets a link, a key or a payer. What a caller controls is bounded, so that it cannot push older entries out.
 /// </summary>
-internal sealed partial class TreasurerLog(ILogger logger, TimeProvider time)
+/// <param name="actor">The name of the treasurer who has sent the current request.</param>
+internal sealed partial class TreasurerLog(ILogger logger, TimeProvider time, Func<string?> actor)
 {
     private const int MaxText = 500;
 
     private long _deniedMinute;
 
-    public void Did(string action) => WriteDid(Characters.Plain(action));
+    public void Did(string action) => WriteDid(Actor(), Characters.Plain(action));
 
     public static string Shorten(string text) => text.Length <= MaxText ? text : $"{text[..MaxText]}...";
 
@@ -25,14 +26,17 @@ internal sealed partial class TreasurerLog(ILogger logger, TimeProvider time)
         }
     }
 
-    public void Failed(string cause) => WriteFailed(Characters.Plain(Shorten(cause)));
+    public void Failed(string cause) => WriteFailed(Actor(), Characters.Plain(Shorten(cause)));
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "The treasurer {Action}")]
-    private partial void WriteDid(string action);
+    private string Actor() =>
+        actor() is { } name and not TreasurerAccess.DefaultName ? $"treasurer {name}" : "treasurer";
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "The {Actor} {Action}")]
+    private partial void WriteDid(string actor, string action);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "One or more requests in this minute had no valid key")]
     private partial void WriteDenied();
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A request of the treasurer failed: {Cause}")]
-    private partial void WriteFailed(string cause);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "A request of the {Actor} failed: {Cause}")]
+    private partial void WriteFailed(string actor, string cause);
 }

@@ -23,6 +23,7 @@ public sealed record TreasurerOptions(DataFolders Data, IPEndPoint Listen, Uri? 
 public sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncDisposable
 {
     private const string SignInRoute = "/page/sign-in";
+    private const string ActorItem = "treasurer";
 
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
@@ -50,7 +51,8 @@ public sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncDis
         });
         builder.Services.AddHttpContextAccessor().AddWriteOutcomes();
         WebApplication app = builder.Build();
-        TreasurerLog log = new(app.Logger, TimeProvider.System);
+        IHttpContextAccessor current = app.Services.GetRequiredService<IHttpContextAccessor>();
+        TreasurerLog log = new(app.Logger, TimeProvider.System, () => current.HttpContext?.Items[ActorItem] as string);
         PageKey? runKey = options.Url is null ? new PageKey(TimeProvider.System) : null;
         ErrorPages.Use(app, app.Logger, fault => Explain(fault, log), static _ => null);
         RequestGuard.Use(app, options.Url);
@@ -61,7 +63,6 @@ public sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncDis
         RequestGuard.UseKey(app, runKey, http => IsAdmitted(http, runKey, access), http => Deny(http, log));
         app.MapGet("/", () => WebFiles.Document("treasurer/index.html"));
         app.MapPost(SignInRoute, (SignInRequest body, HttpContext http) => SignIn(body, http, access, log));
-        IHttpContextAccessor current = app.Services.GetRequiredService<IHttpContextAccessor>();
         AdminLink bank = new(
             new LedgerFolder(options.Data.Bank), () => IsAdmitted(current.HttpContext!, runKey, access), log,
             app.Lifetime.ApplicationStopping);
@@ -109,9 +110,15 @@ public sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncDis
     private static bool IsAdmitted(HttpContext http, PageKey? runKey, TreasurerAccess access)
     {
         (string? given, bool isSignIn) = (PartyGuard.RightOf(http), http.Request.Path.Value == SignInRoute);
-        return runKey is null
-            ? isSignIn ? access.IsInvited(given) : access.Admits(given)
-            : !isSignIn && runKey.Matches(given);
+        if (runKey is not null)
+        {
+            return !isSignIn && runKey.Matches(given);
+        }
+
+        // A request is checked again before it books, and the log still needs the name if that fails.
+        string? name = isSignIn ? access.FindInvited(given) : access.FindHolder(given);
+        http.Items.TryAdd(ActorItem, name);
+        return name is not null;
     }
 
     private static IResult SignIn(SignInRequest body, HttpContext http, TreasurerAccess access, TreasurerLog log)

@@ -41,19 +41,26 @@ internal static class TreasurerVerb
                 return RunAsync(options, opensBrowser, context);
             });
         command.Subcommands.Add(Subcommand(
-            "invite", "Prints a link that signs one browser in, and ends any earlier access.", Invite));
-        command.Subcommands.Add(Subcommand("revoke", "Ends the access that 'treasurer invite' has given.", Revoke));
+            "invite", "Prints a link that signs a treasurer in, and ends their earlier access.",
+            $"The treasurer, as the log names them. Without it, they are called '{TreasurerAccess.DefaultName}'.",
+            Invite));
+        command.Subcommands.Add(Subcommand(
+            "revoke", "Ends the access that 'treasurer invite' has given.",
+            "End only this treasurer's access, and not everyone's.", Revoke));
         return command;
     }
 
-    private static Command Subcommand(string name, string description, Action<TreasurerAccess> run)
+    private static Command Subcommand(
+        string name, string description, string whom, Action<TreasurerAccess, string?> run)
     {
         Setting<string> data = CommonSettings.Data();
+        Setting<string> treasurer = new("--name", whom, "NAME", null, text => Texts.Name(text).ToLowerInvariant());
         return Verb.Create(
-            $"treasurer {name}", description, $"blockchain treasurer {name}", [data.Option],
+            $"treasurer {name}", description, $"blockchain treasurer {name}", [treasurer.Option, data.Option],
             context =>
             {
                 DataFolders folders = DataFolders.Find(context.Settings.Read(data));
+                string? named = context.Settings.Read(treasurer);
                 context.Settings.ThrowIfFaulty();
                 if (!Directory.Exists(folders.Treasurer))
                 {
@@ -63,24 +70,43 @@ internal static class TreasurerVerb
                             + "'blockchain treasurer --web-url URL'.");
                 }
 
-                run(new TreasurerAccess(folders.Treasurer, TimeProvider.System));
+                run(new TreasurerAccess(folders.Treasurer, TimeProvider.System), named);
                 return Task.FromResult(ExitCode.Done);
             });
     }
 
-    private static void Invite(TreasurerAccess access)
+    private static void Invite(TreasurerAccess access, string? named)
     {
-        Console.Out.WriteLine(access.Invite());
+        string name = named ?? TreasurerAccess.DefaultName;
+        Console.Out.WriteLine(access.Invite(name));
         Console.Error.WriteLine(
             "Send this link privately: whoever opens it first can book deposits. It is valid for "
-                + $"{TreasurerAccess.InvitationDays} days. Any earlier link or sign-in no longer works.");
+                + $"{TreasurerAccess.InvitationDays} days. Any earlier link or sign-in of '{name}' no longer works.");
+        if (access.Names().Except([name]).ToArray() is [_, ..] others)
+        {
+            Console.Error.WriteLine($"These keep their access: {string.Join(", ", others)}.");
+        }
     }
 
-    private static void Revoke(TreasurerAccess access)
+    private static void Revoke(TreasurerAccess access, string? named)
     {
-        bool wasInvited = access.Revoke();
-        Console.Out.WriteLine(
-            wasInvited ? "The treasurer's link and sign-in no longer work." : "Nobody has been invited.");
+        string[] invited = access.Names();
+        if (named is not null && !invited.Contains(named))
+        {
+            throw new CliException(
+                ExitCode.Failed,
+                $"no treasurer is called {named}, so nothing was revoked. Invited: "
+                    + $"{(invited.Length > 0 ? string.Join(", ", invited) : "nobody")}.");
+        }
+
+        string[] revoked = named is null ? invited : [named];
+        Array.ForEach(revoked, access.Revoke);
+        Console.Out.WriteLine(revoked switch
+        {
+            [] => "Nobody has been invited.",
+            [TreasurerAccess.DefaultName] => "The treasurer's link and sign-in no longer work.",
+            _ => $"The links and sign-ins of {string.Join(", ", revoked)} no longer work.",
+        });
         if (access.FindSite() is null)
         {
             Console.Error.WriteLine(

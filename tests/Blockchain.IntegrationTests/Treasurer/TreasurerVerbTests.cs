@@ -32,8 +32,14 @@ public sealed class TreasurerVerbTests
         string link = (await ProcessRunner.RunAsync(data, "treasurer", "invite")).Output.Trim();
 
         (await SendAsync("sign-in", link[^64..])).Should().Be(HttpStatusCode.NoContent);
+        await ProcessRunner.RunAsync(data, "treasurer", "invite", "--name", "bob");
+        (await ProcessRunner.RunAsync(data, "treasurer", "invite", "--name", "Ann")).Errors
+            .Should().Contain("These keep their access: bob, treasurer.");
+        $"{await ProcessRunner.RunAsync(data, "treasurer", "revoke", "--name", "anne")}"
+            .Should().Match("exit 1*nothing was revoked. Invited: ann, bob, treasurer.*");
+        (await ProcessRunner.RunAsync(data, "treasurer", "revoke", "--name", "ANN")).ExitCode.Should().Be(0);
         (await SendAsync("revoke", key)).Should().Be(HttpStatusCode.BadRequest, "it is admitted, but malformed");
-        (await ProcessRunner.RunAsync(data, "treasurer", "revoke")).ExitCode.Should().Be(0);
+        (await ProcessRunner.RunAsync(data, "treasurer", "revoke")).Output.Should().Contain("of bob, treasurer no");
         (await SendAsync("revoke", key)).Should().Be(HttpStatusCode.Unauthorized);
 
         (await ProcessRunner.RunAsync(data, "treasurer", link)).Errors.Should().NotContain(link[^64..]);

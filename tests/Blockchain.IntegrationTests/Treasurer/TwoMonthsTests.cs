@@ -148,6 +148,23 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
         await _treasurer.OpenAsync((await _bank.RunAsync("treasurer", "invite")).Trim() + ").");
         await _treasurer.PressAsync("Sign in here");
         await _treasurer.OnAsync("Money in");
+        await RestoreSignInAsync();
+    }
+
+    private async Task RestoreSignInAsync()
+    {
+        await _treasurer.GoAsync("Status", "Status");
+        await _treasurer.PressAsync("Show my sign-in key");
+        string key = await _treasurer.Page.GetByLabel("Sign-in key").InputValueAsync();
+        await _treasurer.Page.EvaluateAsync("localStorage.clear()");
+        await _treasurer.GoAsync("Money in", "Not signed in");
+        await _treasurer.TypeAsync("Sign-in key", key[1..]);
+        await _treasurer.PressAsync("Sign in");
+        await _treasurer.SeeAsync("This key is mistyped, or no longer works.");
+        await _treasurer.CheckAsync("treasurer-signed-out");
+        await _treasurer.TypeAsync("Sign-in key", $" {key} ");
+        await _treasurer.PressAsync("Sign in");
+        await _treasurer.OnAsync("Money in");
     }
 
     private async Task ImportAsync()

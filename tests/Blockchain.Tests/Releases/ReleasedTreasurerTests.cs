@@ -27,7 +27,7 @@ public sealed class ReleasedTreasurerTests : IDisposable
 
         access.SignIn($"{_expected["invitation"]}", OtherKey).Should().BeFalse();
 
-        access.Admits($"{_expected["browserKey"]}").Should().BeTrue();
+        access.FindHolder($"{_expected["browserKey"]}").Should().Be("treasurer");
         access.FindSite().Should().Be("https://treasurer.test/");
     }
 

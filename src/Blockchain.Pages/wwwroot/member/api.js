@@ -64,6 +64,8 @@ const bearer = key => ({ Authorization: `Bearer ${key}` });
 /** @param {string} key */
 export const keepKey = key => localStorage.setItem(KEY, key);
 
+export const keptKey = () => localStorage.getItem(KEY) ?? "";
+
 /**
  * Takes the access key, or the ticket for it, out of the URL. The key is shared by all tabs, so one that was left open
  * works again after a restart. It is not a cookie, because cookies are also sent to the machine's other ports.
@@ -83,7 +85,7 @@ export async function signIn() {
 
 /** @param {string} path @param {RequestInit} [options] @returns {Promise<Blob>} */
 export async function send(path, options = {}) {
-    const access = host.isTab ? {} : bearer(localStorage.getItem(KEY) ?? "");
+    const access = host.isTab ? {} : bearer(keptKey());
     const headers = { ...options.headers, ...access, ...owner ? { "Expected-Account": owner } : {} };
     let response, content;
     try {

@@ -5,6 +5,7 @@ import { day } from "../member/history.js";
 import { action, field, form, hint, input, note, page, section } from "../member/parts.js";
 import { amount, quoted } from "../member/words.js";
 import { call } from "./api.js";
+import { keySection } from "./sign-in.js";
 
 /** @typedef {[import("../member/parts.js").Tone, ...unknown[]]} Warning */
 
@@ -83,5 +84,5 @@ export function statusScreen({ status }) {
     return page("Status", status.state === "serving" && note("good", "The bank is serving."),
         status.backupTime && hint(`The last backup was taken on ${new Date(status.backupTime).toLocaleString()}.`),
         warningsOf(status).map(([tone, ...content]) => note(tone, content)), again,
-        status.state === "serving" && finalizeSection());
+        status.state === "serving" && finalizeSection(), keySection());
 }

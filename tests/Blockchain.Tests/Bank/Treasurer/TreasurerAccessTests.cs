@@ -40,7 +40,7 @@ public sealed class TreasurerAccessTests
         });
         (await desk.SendAsync("GET /page/state")).Status.Should().Be(HttpStatusCode.OK);
 
-        desk.Access.Revoke().Should().BeTrue();
+        desk.Access.Revoke(TreasurerAccess.DefaultName);
 
         await ExpectAsync(desk, 401);
         (await desk.SignInAsync(desk.Invitation, desk.Key)).Should().Be(HttpStatusCode.Unauthorized);
@@ -80,7 +80,7 @@ public sealed class TreasurerAccessTests
         using StreamReader answer = await StartPostAsync(desk, "limit", desk.Key, Body.Length);
         (await ReadStatusAsync(answer)).Should().Contain(" 100 ", "the key has been accepted");
 
-        desk.Access.Revoke();
+        desk.Access.Revoke(TreasurerAccess.DefaultName);
         await answer.BaseStream.WriteAsync(Encoding.ASCII.GetBytes(Body));
 
         (await ReadStatusAsync(answer)).Should().Contain(" 401 ");
@@ -138,6 +138,26 @@ public sealed class TreasurerAccessTests
     }
 
     [Fact]
+    public async Task Several_treasurers_are_signed_in_and_the_log_says_who_acted()
+    {
+        await using Desk desk = await Desk.StartAsync();
+        string first = desk.Key;
+        (await desk.SignInAsync(desk.Access.Invite("jo.b")[^64..], OtherKey)).Should().Be(HttpStatusCode.NoContent);
+
+        await desk.BookAsync(Desk.Download("Date,IBAN,Amount\n2026-05-03,DE1,30\n", ("DE1", "ann")));
+        desk.Key = OtherKey;
+        await desk.BookAsync(Desk.Download("Date,IBAN,Amount\n2026-05-04,DE2,40\n", ("DE2", "bob")));
+        desk.Access.Invite("jo.b");
+
+        await ExpectAsync(desk, 401);
+        (await desk.SendAsync("GET /page/state", key: first)).Status.Should().Be(HttpStatusCode.OK);
+        await desk.RestartAsync();
+        (await File.ReadAllLinesAsync(Path.Combine(desk.Folder, "treasurer.log"))).Should()
+            .ContainMatch("*The treasurer jo.b signed in*").And.ContainMatch("*The treasurer jo.b *depositing 40.00*")
+            .And.ContainMatch("*depositing 30.00*").And.NotContainMatch("*jo.b *depositing 30.00*");
+    }
+
+    [Fact]
     public void A_link_expires_after_seven_days_but_a_sign_in_does_not()
     {
         using TemporaryFolder folder = new();
@@ -150,7 +170,7 @@ public sealed class TreasurerAccessTests
         access.SignIn(late, OtherKey).Should().BeFalse();
         access.SignIn(access.Invite()[^64..], OtherKey).Should().BeTrue();
         time.Advance(TimeSpan.FromDays(700));
-        access.Admits(OtherKey).Should().BeTrue();
+        access.FindHolder(OtherKey).Should().Be("treasurer");
     }
 
     [Slow]
