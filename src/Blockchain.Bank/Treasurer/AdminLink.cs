@@ -36,7 +36,7 @@ internal sealed class AdminLink(
 
     public static ApiException NotSignedIn() => new(
         StatusCodes.Status401Unauthorized, ProblemTypes.Prefix + "no-token", "Not signed in",
-        "this browser is not signed in. Ask your operator for a new link.");
+        "this browser is not signed in. Reload it and paste your sign-in key, or ask your operator for a new link.");
 
     /// <summary>Runs one request at a time, so that what it has checked still holds when it books.</summary>
     /// <param name="aborted">Ends the wait for its turn.</param>

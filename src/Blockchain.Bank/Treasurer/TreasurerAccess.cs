@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
@@ -69,11 +70,11 @@ public sealed class TreasurerAccess(string folder, TimeProvider time)
     }
 
     /// <returns>The name whose current invitation has registered the key; null for none.</returns>
-    public string? FindHolder(string? key) => key is null ? null : Array.Find(Names(), name => Admits(name, key));
+    public string? FindHolder(string? key) => key is null ? null : FindName(name => Admits(name, key));
 
     /// <returns>The name whose current invitation has the secret, even if it is used or expired; null for none.
     /// </returns>
-    public string? FindInvited(string? secret) => Array.Find(Names(), name => FindInvitation(name, secret) is not null);
+    public string? FindInvited(string? secret) => FindName(name => FindInvitation(name, secret) is not null);
 
     /// <summary>Registers a browser's key. Repeating that with the same key is harmless.</summary>
     /// <returns>False if the invitation is void, expired or used, or the key is malformed.</returns>
@@ -111,6 +112,30 @@ public sealed class TreasurerAccess(string folder, TimeProvider time)
         {
             return null;
         }
+    }
+
+    // One treasurer's unreadable file must not lock out the others.
+    private string? FindName(Func<string, bool> matches)
+    {
+        ExceptionDispatchInfo? unreadable = null;
+        foreach (string name in Names())
+        {
+            try
+            {
+                if (matches(name))
+                {
+                    return name;
+                }
+            }
+            catch (Exception fault)
+                when (fault is IntegrityException or StoreFaultException or UnauthorizedAccessException)
+            {
+                unreadable ??= ExceptionDispatchInfo.Capture(fault);
+            }
+        }
+
+        unreadable?.Throw();
+        return null;
     }
 
     private string InvitationPath(string name) => PathOf("invitation", name);

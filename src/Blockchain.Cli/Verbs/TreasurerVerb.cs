@@ -60,7 +60,10 @@ internal static class TreasurerVerb
             context =>
             {
                 DataFolders folders = DataFolders.Find(context.Settings.Read(data));
-                string? named = context.Settings.Read(treasurer);
+
+                // A configured name would keep a plain 'revoke' from signing everyone out.
+                bool isTyped = context.Parsed.GetResult(treasurer.Option) is { Implicit: false };
+                string? named = isTyped ? context.Settings.Read(treasurer) : null;
                 context.Settings.ThrowIfFaulty();
                 if (!Directory.Exists(folders.Treasurer))
                 {

@@ -29,6 +29,9 @@ public sealed record AccountOverview(
 {
     /// <summary>Whether it has guardians, but too few of them are still open to approve anything.</summary>
     public bool HasLostGuardians { get; init; }
+
+    /// <summary>What all pending transfers take from it.</summary>
+    public string PendingDebits { get; init; } = $"{Money.Zero}";
 }
 
 /// <summary>A stored transfer that waits for its owner. Until the client has joined, it cannot be canceled or sent.
@@ -85,6 +88,7 @@ public sealed class AccountQueries(IClientSession session)
             [.. held.Take(MaxPendingShown).Select(each => Describe(each, process))], held.Length, session.BankAddress)
         {
             HasLostGuardians = own.Mandate.Guardians.Threshold > 0 && !ledger.IsRecoverable(own),
+            PendingDebits = $"{new Money(pending.Where(each => each.From == own.Id).Sum(each => each.Amount.Minor))}",
         };
 
         AccountEntry DescribePending(Transfer transfer) => process.HoldOf(transfer.Id) == HoldState.None

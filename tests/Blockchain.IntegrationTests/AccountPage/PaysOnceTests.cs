@@ -198,6 +198,8 @@ public sealed class PaysOnceTests(Chromium browser)
         await maria.Page.ReloadAsync();
         await maria.SeeAsync("It was canceled.");
 
+        await maria.ReviewPaymentAsync("garden", "42", "too much");
+        await maria.SeeAsync("with your pending payments you will owe the group 0.50.");
         await maria.ReviewPaymentAsync("garden", "3", "third");
         await maria.ConfirmAsync("Waiting");
         await maria.GoAsync("Overview", "María García");

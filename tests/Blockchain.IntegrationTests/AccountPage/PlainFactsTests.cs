@@ -1,4 +1,3 @@
-using Blockchain.Tests;
 using Blockchain.WebTests.Support;
 using Microsoft.Playwright;
 

@@ -165,6 +165,13 @@ public sealed class TwoMonthsTests(Chromium browser) : IAsyncLifetime
         await _treasurer.TypeAsync("Sign-in key", $" {key} ");
         await _treasurer.PressAsync("Sign in");
         await _treasurer.OnAsync("Money in");
+
+        // A successor opens their link in the same browser.
+        await _treasurer.Page.GotoAsync((await _bank.RunAsync("treasurer", "invite", "--name", "bob")).Trim());
+        await _treasurer.SeeAsync("This browser is already signed in.");
+        await _treasurer.PressAsync("Sign in here");
+        await _treasurer.OnAsync("Money in");
+        await _bank.RunAsync("treasurer", "revoke", "--name", "treasurer");
     }
 
     private async Task ImportAsync()

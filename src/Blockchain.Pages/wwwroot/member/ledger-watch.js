@@ -5,12 +5,13 @@
 /** Makes a function that reads, and draws only what has changed. Drawing drops the focus and any error that shows.
  * @template T @param {() => Promise<T>} read @param {(data: T) => void} draw */
 export function loader(read, draw) {
-    let [drawn, reads] = ["", 0];
+    let [drawn, begun, newest] = ["", 0, 0];
     return async () => {
-        const own = ++reads;
+        const own = ++begun;
         const data = await read();
         const text = JSON.stringify(data);
-        if (own === reads && text !== drawn) {
+        newest = Math.max(newest, own);
+        if (own === newest && text !== drawn) {
             drawn = text;
             draw(data);
         }

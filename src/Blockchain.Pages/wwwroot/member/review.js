@@ -1,5 +1,5 @@
 // The screens of an order: its review, confirmation and result.
-import { cents, money, sum } from "../amounts.js";
+import { cents, money } from "../amounts.js";
 import { h, show } from "../dom.js";
 import { draftFor, find, findByTransfer, isDebit } from "./drafts.js";
 import { draftOfHeld } from "./held.js";
@@ -102,13 +102,13 @@ function doubt(draft, isUnsure, hasTwin) {
 }
 
 /** @param {import("./twins.js").Twin} twin */
-function describeTwin({ other, amount: signed, block, unixMs, isUnanswered }) {
+function describeTwin({ other, amount: sum, block, unixMs, isUnanswered }) {
     if (isUnanswered) {
         const order = other ? "a payment of this amount to this account" : "a withdrawal of this amount";
         return `You already confirmed ${order} on ${when(unixMs)}. That one may still go through.`;
     }
     const debit = other ? "sent this amount to this account" : "withdrew this amount";
-    const done = signed.startsWith("-") ? debit : "received this amount from this account";
+    const done = sum.startsWith("-") ? debit : "received this amount from this account";
     return `You already ${done} on ${when(unixMs)}.${block === null ? " That one is still pending or held." : ""}`;
 }
 
@@ -125,11 +125,10 @@ function reviewNotice(draft, { payment, twin, cause, isUnsure }) {
 }
 
 /** @param {Draft} draft @param {import("./types.js").Account} account */
-function debtNotice(draft, { balance, pending: entries }) {
-    const debits = entries.map(entry => -cents(entry.amount)).filter(debit => debit > 0n);
-    const debt = isDebit(draft) ? sum([cents(String(draft.body.amount)), ...debits]) - cents(balance) : 0n;
+function debtNotice(draft, { balance, pendingDebits }) {
+    const debt = isDebit(draft) ? cents(String(draft.body.amount)) + cents(pendingDebits) - cents(balance) : 0n;
     return debt > 0n && note("warn", `Your balance is ${amount(balance)}, so `,
-        debits.length > 0 && "with your pending payments ", `you will owe the group ${amount(money(debt))}.`);
+        cents(pendingDebits) > 0n && "with your pending payments ", `you will owe the group ${amount(money(debt))}.`);
 }
 
 /** @param {Draft} draft @param {View & { name: "review" }} view @param {Controls} order @returns {OrderScreen} */

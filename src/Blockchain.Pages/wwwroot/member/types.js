@@ -10,7 +10,8 @@
  * @typedef {{ entries: Entry[], next: number | null, end: number }} EntryPage
  * @typedef {{ ledger: string, owner: Party, balance: string, creditLimit: string, available: string, pending: Entry[],
  *     pendingCount: number, isRecoverable: boolean, hasApprovals: boolean, approvalsDue: number,
- *     publicKey: string, held: HeldEntry[], heldCount: number, bank: string, hasLostGuardians: boolean }} Account
+ *     publicKey: string, held: HeldEntry[], heldCount: number, bank: string, hasLostGuardians: boolean,
+ *     pendingDebits: string }} Account
  * @typedef {{ name: string, account: Account | null, verified: number, isCurrent: boolean, isBankReachable: boolean,
  *     trouble: string | null, waitingFor: string[] | null, lacksBackup: boolean, hasPageMoved: boolean,
  *     copy: Copy | null, publicKey: string | null, isReplacingKey: boolean, isBankRestoring: boolean,

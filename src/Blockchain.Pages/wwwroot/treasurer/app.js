@@ -14,7 +14,7 @@ import { memberScreen } from "./member.js";
 import { membersScreen } from "./members.js";
 import { moneyInScreen } from "./money-in.js";
 import { payersScreen } from "./payers.js";
-import { invitation, signInScreen, signedOutScreen } from "./sign-in.js";
+import { invitation, isOwnLink, signInScreen, signedOutScreen } from "./sign-in.js";
 import { statusScreen } from "./status.js";
 
 /** @typedef {(books: import("./types.js").Books, parameter: string) => HTMLElement | Promise<HTMLElement>} Screen */
@@ -38,7 +38,11 @@ async function choose() {
 
     /** @type {import("./types.js").State} */
     const state = await get("/page/state");
-    if (invitation()) {
+    const secret = invitation();
+    if (secret && !isOwnLink(secret)) {
+        return [signInScreen(secret, true), null];
+    }
+    if (secret) {
         history.replaceState(null, "", "#/");
     }
     const { status, accounts, site } = state;

@@ -1,12 +1,20 @@
 // Signing in with the link of `treasurer invite`. It takes a click, so that a mail program's preview cannot use it up.
 import { h, show } from "../dom.js";
 import { keepKey, keptKey } from "../member/api.js";
-import { action, copyButton, field, form, hint, input, page, section } from "../member/parts.js";
-import { store } from "../member/storage.js";
-import { NOT_SIGNED_IN } from "./api.js";
+import { action, copyButton, field, form, hint, input, link, note, page, section } from "../member/parts.js";
+import { store, storeIfRoom } from "../member/storage.js";
+import { NOT_SIGNED_IN, TOO_MANY } from "./api.js";
 
 /** The secret in the address, without the punctuation that a message may put after it; undefined for none. */
 export const invitation = () => /^#treasurer-([\da-f]+)(?!\w)/.exec(location.hash)?.[1];
+
+const USED_LINK = "used-link";
+
+/** @param {string} secret */
+const idOf = secret => secret.slice(0, 16);
+
+/** Whether this browser's key was registered with the link. @param {string} secret */
+export const isOwnLink = secret => localStorage.getItem(USED_LINK) === idOf(secret);
 
 const newKey = () =>
     Array.from(crypto.getRandomValues(new Uint8Array(32)), byte => byte.toString(16).padStart(2, "0")).join("");
@@ -16,7 +24,7 @@ const newKey = () =>
  * @param {string} secret
  */
 async function register(secret) {
-    const pending = `next-key-${secret.slice(0, 16)}`;
+    const pending = `next-key-${idOf(secret)}`;
     const key = localStorage.getItem(pending) ?? newKey();
     store(pending, key);
     const response = await fetch("/page/sign-in", {
@@ -31,14 +39,16 @@ async function register(secret) {
     }
     keepKey(key);
     localStorage.removeItem(pending);
+    storeIfRoom(USED_LINK, idOf(secret));
     location.replace("#/");
 }
 
 /** @param {string} secret */
-export const signInScreen = secret => page("Sign in",
+export const signInScreen = (secret, isSignedIn = false) => page("Sign in",
+    isSignedIn && note("plain", "This browser is already signed in. A new link replaces that sign-in here."),
     form([h("p", {}, "This link signs in one browser, which can then book deposits and manage the members. Use it on "
         + "a device that only you use, and not in a private window. Afterward, save your sign-in key under Status.")],
-    "Sign in here", () => register(secret)));
+    "Sign in here", () => register(secret), isSignedIn && link("#/", "Keep the current one")));
 
 /** @param {string} key As the treasurer has pasted it. */
 async function restore(key) {
@@ -46,7 +56,7 @@ async function restore(key) {
     const response = /^[\w-]+$/.test(key) && await fetch("/page/state", { headers: { Authorization: `Bearer ${key}` } })
         .catch(() => null);
     if (!response || !response.ok) {
-        throw new Error(response === false || response?.status === NOT_SIGNED_IN
+        throw new Error(response === false || [NOT_SIGNED_IN, TOO_MANY].includes(response?.status ?? 0)
             ? "this key is mistyped, or no longer works." : "the key could not be checked. Try again later.");
     }
     keepKey(key);

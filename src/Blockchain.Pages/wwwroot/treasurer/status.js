@@ -79,7 +79,7 @@ export function statusScreen({ status }) {
     const again = action("Check again", async () => location.reload());
     if (!status) {
         return page("Status", note("bad", "The bank does not answer. It may be restarting or stopped, or another "
-            + "server may have taken over. If this lasts, tell your operator."), again);
+            + "server may have taken over. If this lasts, tell your operator."), again, keySection());
     }
     return page("Status", status.state === "serving" && note("good", "The bank is serving."),
         status.backupTime && hint(`The last backup was taken on ${new Date(status.backupTime).toLocaleString()}.`),

@@ -150,6 +150,7 @@ public sealed class TreasurerAccessTests
         desk.Access.Invite("jo.b");
 
         await ExpectAsync(desk, 401);
+        await File.WriteAllTextAsync(Path.Combine(desk.Folder, "invitation.jo.b.json"), "{");
         (await desk.SendAsync("GET /page/state", key: first)).Status.Should().Be(HttpStatusCode.OK);
         await desk.RestartAsync();
         (await File.ReadAllLinesAsync(Path.Combine(desk.Folder, "treasurer.log"))).Should()
