@@ -133,13 +133,24 @@ internal sealed class AccountSetup(MemberClient client)
     public Task RestoreAsync(TextRequest request)
     {
         RecoveryText text = RecoveryText.Parse(request.Text);
-        Uri bank = string.IsNullOrWhiteSpace(request.Invitation)
-            ? client.Options.Bank ?? client.Platform.Bank
-                ?? throw new FormatException("paste your group's general invitation too. It says where the bank is.")
-            : General(request.Invitation);
+        Uri bank = BankOf(request);
         return RestoreAsync(bank, () => ClientBackupZip.RestoreAsync(
             folder => ClientBackupText.UnpackAsync(text, bank, folder, client.Stopping), Data,
             (backup, name) => MakeRoomAsync(backup, name, bank)));
+    }
+
+    /// <summary>Asks the bank whose key a recovery text holds, because its author can write any name into it.
+    /// </summary>
+    public async Task<TextAnswer> InspectAsync(TextRequest request)
+    {
+        const string Unknown = "this bank has no such account with that key. The key may have been replaced since. "
+            + "Show the code again on your other device.";
+        RecoveryText text = RecoveryText.Parse(request.Text);
+        using KeyPair keys = text.CreateKeys();
+        return Find(await AccountsAsync(BankOf(request), keys, Unknown), text.Name) is { } account
+            && account.PublicKey == $"{keys.PublicKey}"
+            ? new TextAnswer(account.Name)
+            : throw new CliException(ExitCode.Failed, Unknown);
     }
 
     /// <summary>Fetches the stopped account's chain again, and opens it.</summary>
@@ -188,14 +199,27 @@ internal sealed class AccountSetup(MemberClient client)
         _ = isReadable && LocalAccounts.HasAccountAt(folder, bank);
         using KeyPair keys = ClientFolder.ReadKeysOf(backup);
         string outdated = "the key in this backup has been replaced since. Use a newer backup, or recover the account.";
-        if (!Array.Exists(await AccountsAsync(bank, keys, outdated), each => each.PublicKey == $"{keys.PublicKey}"))
+        string[] current = [.. (await AccountsAsync(bank, keys, outdated)).Select(each => each.PublicKey)];
+        if (!current.Contains($"{keys.PublicKey}"))
         {
             throw new CliException(ExitCode.Failed, outdated);
+        }
+
+        // Any member can put another's name on their own key.
+        if (isReadable && current.Contains(LocalAccounts.PublicKeyIn(folder)))
+        {
+            throw new CliException(
+                ExitCode.Failed, $"this backup is for another account than {name}, whose key is on this device.");
         }
 
         LocalAccounts.SetAside(Data, name);
         return true;
     }
+
+    private Uri BankOf(TextRequest request) => string.IsNullOrWhiteSpace(request.Invitation)
+        ? client.Options.Bank ?? client.Platform.Bank
+            ?? throw new FormatException("paste your group's general invitation too. It says where the bank is.")
+        : General(request.Invitation);
 
     private string Extract(string? pasted) => client.Platform.Readdress(PastedInvitation.Extract(pasted));
 

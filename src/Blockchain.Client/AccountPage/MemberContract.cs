@@ -94,6 +94,9 @@ internal sealed record SetupRequest(string? Invitation = null, string? Name = nu
 /// <param name="Invitation">Says where the bank is. A tab needs none.</param>
 internal sealed record TextRequest(string? Text = null, string? Invitation = null);
 
+/// <param name="Name">The account that has the text's key, according to the bank.</param>
+internal sealed record TextAnswer(string Name);
+
 internal sealed record RepairRequest(string? Name = null, bool AcceptsLoss = false);
 
 /// <param name="Loss">What the member must agree to lose first; null if the account is repaired.</param>

@@ -12,6 +12,7 @@ namespace Blockchain.Client.AccountPage;
 [JsonSerializable(typeof(ClassAnswer))]
 [JsonSerializable(typeof(SetupRequest))]
 [JsonSerializable(typeof(TextRequest))]
+[JsonSerializable(typeof(TextAnswer))]
 [JsonSerializable(typeof(RepairRequest))]
 [JsonSerializable(typeof(RepairAnswer))]
 [JsonSerializable(typeof(InvitationAnswer))]

@@ -89,6 +89,8 @@ public sealed class PageApi(MemberClient client)
             await DoneAsync(_setup.RestoreAsync(await request.ReadBytesAsync(ClientBackupZip.MaxBytes))),
         ("POST", "/page/restore-text") =>
             await DoneAsync(_setup.RestoreAsync(await request.ReadAsync(MemberJson.Default.TextRequest))),
+        ("POST", "/page/device") =>
+            ApiResponse.Ok(await _setup.InspectAsync(await request.ReadAsync(MemberJson.Default.TextRequest))),
         ("POST", "/page/repair") =>
             ApiResponse.Ok(await _setup.RepairAsync(await request.ReadAsync(MemberJson.Default.RepairRequest))),
         ("GET", "/page/export") when (string?)request.Parameter("name") is { } name => await AccountExports.ReadAsync(

@@ -1,3 +1,4 @@
+using System.Text;
 using Blockchain.Core.Ledger;
 using Blockchain.Infrastructure.Http;
 using Blockchain.Infrastructure.Text;
@@ -17,7 +18,11 @@ internal static class RequestRoutes
     public static AccountRoutes.Handler? Find(string method, string path) => (method, path) switch
     {
         ("GET", "/page/request/check") => static (request, _) => Task.FromResult(Check(request)),
-        ("GET", "/page/request/qr") => static (request, _) => Task.FromResult(Draw(request)),
+        ("GET", "/page/request/qr") => static (request, _) => Task.FromResult(Draw(request.Parameter("link"))),
+
+        // For a link with a secret, which must not be part of a URL.
+        ("POST", "/page/request/qr") => static async (request, _) =>
+            Draw(Encoding.UTF8.GetString(await request.ReadBytesAsync(MaxLinkLength))),
         ("GET", "/page/request/site") => FindSiteAsync,
         _ => null,
     };
@@ -30,9 +35,8 @@ internal static class RequestRoutes
         return fault is null ? ApiResponse.Ok($"{amount}", Text) : ApiResponse.BadRequest(fault);
     }
 
-    private static ApiResponse Draw(ApiRequest request) =>
-        Uri.TryCreate(request.Parameter("link"), UriKind.Absolute, out Uri? link)
-            && link.AbsoluteUri.Length <= MaxLinkLength
+    private static ApiResponse Draw(string? url) =>
+        Uri.TryCreate(url, UriKind.Absolute, out Uri? link) && link.AbsoluteUri.Length <= MaxLinkLength
             ? ApiResponse.Ok(QrCode.Svg(link), Text)
             : ApiResponse.BadRequest($"'link' must be a URL of at most {MaxLinkLength} characters.");
 

@@ -16,6 +16,8 @@ import { haltedScreen } from "./halted.js";
  */
 
 const INVITATION = "invitation";
+const DEVICE_LINK = "device-link";
+const DEVICE_ROUTE = /^#(\/|%2F)device.*/i;
 const CLOSED = "closed";
 const LAST_ACCOUNT = "last-account";
 const PROGRESS_MS = 5000;
@@ -110,18 +112,22 @@ async function request(path, options) {
     return response;
 }
 
-/** Moves the invitation out of the address bar, and keeps it for a reload. @returns {boolean} Whether there was one. */
-function takeInvitation() {
-    if (!/^#[^/]/.test(location.hash)) {
+/** Moves an invitation or a device link out of the address bar, and keeps it for a reload.
+ * @returns {boolean} Whether there was one. */
+function takeLink() {
+    const { origin, hash } = location;
+    const isDeviceLink = DEVICE_ROUTE.test(hash);
+    if (!isDeviceLink && !/^#[^/]/.test(hash)) {
         return false;
     }
-    sessionStorage.setItem(INVITATION, `${location.origin}/${location.hash}`);
     history.replaceState(null, "", "#/");
+    sessionStorage.setItem(isDeviceLink ? DEVICE_LINK : INVITATION, `${origin}/${hash}`);
     return true;
 }
 
-/** Not if the member has closed the stored account, or is claiming another. */
-const mayOpenStored = () => !sessionStorage.getItem(CLOSED) && !host.invitation?.includes("#claim:");
+/** Not if the member has closed the stored account, or is claiming or adding another. */
+const mayOpenStored = () => !sessionStorage.getItem(CLOSED) && !sessionStorage.getItem(DEVICE_LINK)
+    && !host.invitation?.includes("#claim:");
 
 /** Opens the only or last account. */
 async function openStored() {
@@ -207,10 +213,12 @@ async function start(loader) {
     const { loadScripts, tellLoading } = loader;
     refreshScripts = loader.refreshScripts;
     if (isStorageBlocked()) {
+        // An invitation stays for the next attempt, but a key must not.
+        history.replaceState(null, "", location.hash.replace(DEVICE_ROUTE, "#/"));
         return halt({ reason: "unavailable", detail: "" });
     }
-    takeInvitation();
-    addEventListener("hashchange", () => takeInvitation() && location.reload());
+    takeLink();
+    addEventListener("hashchange", () => takeLink() && location.reload());
     worker = new Worker(new URL("./worker.js", import.meta.url), { type: "module" });
     const workerScripts = new Promise((resolve, reject) => {
         worker.addEventListener("message", resolve, { once: true });

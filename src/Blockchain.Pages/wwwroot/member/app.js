@@ -8,6 +8,7 @@ import { correctScreen, wardScreen } from "./approvals.js";
 import { classOver, classStopped, classWelcome } from "./class-join.js";
 import { classScreen } from "./class-screen.js";
 import { checkForEnd, followClass, lecture } from "./class.js";
+import { deviceScreen } from "./device.js";
 import { recoverDrafts } from "./drafts.js";
 import { entryScreen } from "./entry.js";
 import { endGlance, isGlanceShown, showGlance } from "./glance.js";
@@ -101,8 +102,9 @@ function closed(now) {
     if (now.running) {
         return unusable(now.running);
     }
-    return host.isClass && !host.invitation?.includes("#claim:") ? classWelcome(now.accounts ?? [])
-        : welcome(now, drawings === 1);
+    const accounts = now.accounts ?? [];
+    return deviceScreen(accounts) ?? (host.isClass && !host.invitation?.includes("#claim:") ? classWelcome(accounts)
+        : welcome(now, drawings === 1));
 }
 
 /** @param {State} now @returns {Promise<Screen>} */

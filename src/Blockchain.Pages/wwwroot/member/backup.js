@@ -16,7 +16,7 @@ import { action, actions, copyButton, failure, field, hint, note, section } from
 const read = ({ name, isOpen }, kind) => send(address("/page/export", { kind, name: isOpen ? null : name }));
 
 /** A translator or spell checker would send the text to a server. @param {string} text @param {string} label */
-function textBox(text, label) {
+export function textBox(text, label) {
     const box = h("textarea", { readonly: true, rows: 5, spellcheck: "false", translate: "no" }, text);
     return [field(label, box), copyButton(box)];
 }

@@ -2,6 +2,7 @@
 import { h, show } from "../dom.js";
 import { closeAccount } from "./api.js";
 import { backup, evidenceButton } from "./backup.js";
+import { deviceSection } from "./device.js";
 import { replaceKeyButton } from "./newkey.js";
 import { preview } from "./order.js";
 import { nextVisit } from "./outlook.js";
@@ -24,7 +25,7 @@ export function settingsScreen(open) {
 
     return {
         element: page("Settings", browserRisks(),
-            section("Key backup", backup(open)),
+            section("Key backup", backup(open)), deviceSection(),
             section("A new key", hint("Replace your key if someone else may have it: for example, if you lost a backup "
                 + "or an old device, or someone set up this account for you."), replaceKeyButton(open)),
             section("Your name", form([
