@@ -61,6 +61,37 @@ public sealed class PhoneTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task A_long_list_of_payees_shows_that_it_scrolls()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+        await maria.GoAsync("Pay", "Pay");
+        await maria.SeeAsync("Scroll the list");
+        await maria.CheckOnPhoneAsync("payees");
+        await maria.TypeAsync("Search by name", "bob");
+        await Expect(maria.Page.GetByText("Scroll the list")).ToHaveCountAsync(0);
+    }
+
+    [BrowserFact]
+    public async Task An_outage_leaves_Confirm_in_view()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+
+        // What a phone's browser leaves between its own bars.
+        await maria.Page.SetViewportSizeAsync(PageDriver.PhoneWidth, 660);
+        await maria.ReviewPaymentAsync("bob", "50", "Seeds and compost for the spring");
+
+        await club.StopBankAsync();
+
+        await maria.SeeAsync("Wait until the bank is back");
+        await maria.CheckOnPhoneAsync("review-offline");
+        await maria.Page.EvaluateAsync("scrollTo(0, 0)");
+        var confirm = (await maria.Page.Locator("button.main").BoundingBoxAsync())!;
+        (confirm.Y + confirm.Height).Should().BeLessThan((await maria.Page.Locator("nav").BoundingBoxAsync())!.Y);
+    }
+
+    [BrowserFact]
     public async Task Full_or_blocked_site_data_is_explained_and_pays_nothing()
     {
         await using Club club = await Club.StartAsync();

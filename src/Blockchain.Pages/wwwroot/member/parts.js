@@ -118,7 +118,8 @@ export function picker(legend, type, parties, initial = []) {
     const sorted = parties.filter(party => !party.isClosed || chosen.has(party.name))
         .sort((a, b) => (a.displayName || a.name).localeCompare(b.displayName || b.name, [], { numeric: true }));
     const selected = () => sorted.filter(party => chosen.has(party.name));
-    const summarize = () => show(summary, chosen.size > 0 && ["Chosen: ", verbatim([...chosen].join(", "))]);
+    const summarize = () => show(summary, chosen.size > 0 ? ["Chosen: ", verbatim([...chosen].join(", "))]
+        : choices.scrollHeight > choices.clientHeight && "Scroll the list to see more.");
 
     /** @param {Party} party */
     function choice(party) {
@@ -155,6 +156,9 @@ export function picker(legend, type, parties, initial = []) {
     });
     filter();
     summarize();
+
+    // A phone shows no scroll bar.
+    new ResizeObserver(summarize).observe(choices);
     return {
         element: h("fieldset", { class: "field" }, h("legend", {}, legend), search, choices, summary),
         search,

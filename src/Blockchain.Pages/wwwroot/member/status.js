@@ -46,6 +46,11 @@ function offlineBanner(running) {
     if (running.hasBankOtherLedger) {
         return ["Your bank is no longer here.", `This page may be out of date. ${sentence(running.trouble ?? "")}`];
     }
+
+    // The whole advice would push a review's buttons off a phone's screen.
+    if (/^#\/(review|request)\//.test(location.hash)) {
+        return ["The bank cannot be reached.", "Wait until the bank is back to make payments."];
+    }
     const contactMs = Number(localStorage.getItem(contactSlot(running)));
     const last = contactMs ? ` It last reached the bank on ${when(contactMs)}.` : "";
     return ["The bank cannot be reached.", `This page may be out of date.${last} Wait until the bank is back to make `
