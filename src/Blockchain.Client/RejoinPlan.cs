@@ -108,7 +108,7 @@ public sealed record RejoinPlan(
         {
             yield return bank.HasName(folder.Identity.Name)
                 ? "the bank's history lacks this account, and its name belongs to an account with another key. Ask the "
-                    + "operator whose that is: this key cannot use it."
+                    + "operator whose that is: you cannot use it from here."
                 : "the bank's history lacks this account. The next start opens it again as a new account, if the bank "
                     + "admits new ones.";
             yield break;

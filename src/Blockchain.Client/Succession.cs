@@ -110,11 +110,11 @@ public sealed class Succession(string data, string name)
         }
 
         DateTime last = Period.TimeOf(Math.Max(old.Bookings.LatestMs, old.Bookings.LatestPayerMs));
-        yield return $"The old balance is from your copy, which ends at block {old.Count - 1} ({last:yyyy-MM-dd} UTC) "
-            + "and shows no later payments or dues.";
+        yield return $"The old balance is from your copy, which ends on {last:yyyy-MM-dd} (UTC) after {old.Count} "
+            + "records, and shows no later payments or dues.";
         if (!agrees)
         {
-            yield return "If the treasurer's closing list names a later block, your copy may just be behind: ask for "
+            yield return "If the treasurer's closing list is newer, your copy may just be behind: ask for "
                 + "your statement. Otherwise, ask the treasurer to explain each difference.";
         }
 

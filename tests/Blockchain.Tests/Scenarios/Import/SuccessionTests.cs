@@ -44,7 +44,7 @@ public sealed class SuccessionTests
 
         SuccessionNotice notice = (await claim.InspectAsync(default))!.Succession!;
 
-        string.Concat(notice.Remarks).Should().ContainAll("balance: early.", "ends at block", "changed to -10.00");
+        string.Concat(notice.Remarks).Should().ContainAll("balance: early.", "which ends on", "changed to -10.00");
         notice.Lost.Should().ContainMatch("Account numbers*");
     }
 
