@@ -1,4 +1,3 @@
-using System.Runtime.ExceptionServices;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
@@ -12,7 +11,8 @@ namespace Blockchain.Bank.Treasurer;
 /// <summary>Who may use the treasurer's page from another machine. Only hashes are stored, and every request reads
 /// them again. The commands write the invitation, and the server writes the key, which counts only for that invitation.
 /// So a sign-in that races with a revocation cannot undo it. Each treasurer has a name, and both files.</summary>
-public sealed class TreasurerAccess(string folder, TimeProvider time)
+/// <param name="onUnreadable">Given the fault of a treasurer's file, which admits nobody.</param>
+public sealed class TreasurerAccess(string folder, TimeProvider time, Action<string>? onUnreadable = null)
 {
     public const int InvitationDays = 7;
 
@@ -64,9 +64,10 @@ public sealed class TreasurerAccess(string folder, TimeProvider time)
 
     public void Revoke(string name)
     {
+        // This ends the access. Deleting only the key would make a used link work again.
         FolderOwner.Delete(InvitationPath(name));
-        FolderOwner.Delete(KeyPath(name));
         DurableFile.FlushFolder(folder);
+        FolderOwner.Delete(KeyPath(name));
     }
 
     /// <returns>The name whose current invitation has registered the key; null for none.</returns>
@@ -77,13 +78,15 @@ public sealed class TreasurerAccess(string folder, TimeProvider time)
     public string? FindInvited(string? secret) => FindName(name => FindInvitation(name, secret) is not null);
 
     /// <summary>Registers a browser's key. Repeating that with the same key is harmless.</summary>
-    /// <returns>False if the invitation is void, expired or used, or the key is malformed.</returns>
+    /// <returns>False if the invitation is void, expired or used, or the key is malformed or another
+    /// treasurer's.</returns>
     public bool SignIn(string? secret, string key)
     {
         lock (_signIn)
         {
             if (FindInvited(secret) is not { } name || FindInvitation(name, secret) is not { } invitation
-                || key.Length != SecretDigits || !key.All(char.IsAsciiHexDigitLower))
+                || key.Length != SecretDigits || !key.All(char.IsAsciiHexDigitLower)
+                || FindName(other => other != name && Admits(other, key)) is not null)
             {
                 return false;
             }
@@ -114,10 +117,9 @@ public sealed class TreasurerAccess(string folder, TimeProvider time)
         }
     }
 
-    // One treasurer's unreadable file must not lock out the others.
+    // One treasurer's unreadable file must neither lock out the others nor change the answer to a wrong key.
     private string? FindName(Func<string, bool> matches)
     {
-        ExceptionDispatchInfo? unreadable = null;
         foreach (string name in Names())
         {
             try
@@ -128,13 +130,12 @@ public sealed class TreasurerAccess(string folder, TimeProvider time)
                 }
             }
             catch (Exception fault)
-                when (fault is IntegrityException or StoreFaultException or UnauthorizedAccessException)
+                when (fault is IntegrityException or StoreFaultException or UnauthorizedAccessException or IOException)
             {
-                unreadable ??= ExceptionDispatchInfo.Capture(fault);
+                onUnreadable?.Invoke(fault.Message);
             }
         }
 
-        unreadable?.Throw();
         return null;
     }
 

@@ -12,6 +12,7 @@ internal sealed partial class TreasurerLog(ILogger logger, TimeProvider time, Fu
     private const int MaxText = 500;
 
     private long _deniedMinute;
+    private long _unreadableMinute;
 
     public void Did(string action) => WriteDid(Actor(), Characters.Plain(action));
 
@@ -19,14 +20,27 @@ internal sealed partial class TreasurerLog(ILogger logger, TimeProvider time, Fu
 
     public void Denied()
     {
-        long minute = time.GetUtcNow().ToUnixTimeSeconds() / 60;
-        if (Interlocked.Exchange(ref _deniedMinute, minute) != minute)
+        if (IsFirstInMinute(ref _deniedMinute))
         {
             WriteDenied();
         }
     }
 
+    public void Unreadable(string cause)
+    {
+        if (IsFirstInMinute(ref _unreadableMinute))
+        {
+            WriteUnreadable(Characters.Plain(Shorten(cause)));
+        }
+    }
+
     public void Failed(string cause) => WriteFailed(Actor(), Characters.Plain(Shorten(cause)));
+
+    private bool IsFirstInMinute(ref long last)
+    {
+        long minute = time.GetUtcNow().ToUnixTimeSeconds() / 60;
+        return Interlocked.Exchange(ref last, minute) != minute;
+    }
 
     private string Actor() =>
         actor() is { } name and not TreasurerAccess.DefaultName ? $"treasurer {name}" : "treasurer";
@@ -36,6 +50,9 @@ internal sealed partial class TreasurerLog(ILogger logger, TimeProvider time, Fu
 
     [LoggerMessage(Level = LogLevel.Information, Message = "One or more requests in this minute had no valid key")]
     private partial void WriteDenied();
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "A treasurer is locked out until invited again: {Cause}")]
+    private partial void WriteUnreadable(string cause);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A request of the {Actor} failed: {Cause}")]
     private partial void WriteFailed(string actor, string cause);

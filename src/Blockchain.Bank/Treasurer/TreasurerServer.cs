@@ -40,7 +40,6 @@ public sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncDis
         TreasurerOptions options, LeaverReader readLeaver, Logs logs, CancellationToken cancellationToken)
     {
         string folder = options.Data.Treasurer;
-        TreasurerAccess access = new(folder, TimeProvider.System);
         DownloadMemory memory = DownloadMemory.Load(folder);
         WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(options.Listen, PageJson.Default, StopTimeout);
         logs.Configure(builder.Logging, Path.Combine(folder, "treasurer.log"));
@@ -53,6 +52,7 @@ public sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncDis
         WebApplication app = builder.Build();
         IHttpContextAccessor current = app.Services.GetRequiredService<IHttpContextAccessor>();
         TreasurerLog log = new(app.Logger, TimeProvider.System, () => current.HttpContext?.Items[ActorItem] as string);
+        TreasurerAccess access = new(folder, TimeProvider.System, log.Unreadable);
         PageKey? runKey = options.Url is null ? new PageKey(TimeProvider.System) : null;
         ErrorPages.Use(app, app.Logger, fault => Explain(fault, log), static _ => null);
         RequestGuard.Use(app, options.Url);

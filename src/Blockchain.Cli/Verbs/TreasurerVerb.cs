@@ -102,11 +102,13 @@ internal static class TreasurerVerb
                     + $"{(invited.Length > 0 ? string.Join(", ", invited) : "nobody")}.");
         }
 
-        string[] revoked = named is null ? invited : [named];
-        Array.ForEach(revoked, access.Revoke);
+        string[] chosen = named is null ? invited : [named];
+        string[] faults = [.. chosen.Select(name => TryRevoke(access, name)).OfType<string>()];
+        string[] kept = faults.Length == 0 ? [] : [.. chosen.Intersect(access.Names())];
+        string[] revoked = [.. chosen.Except(kept)];
         Console.Out.WriteLine(revoked switch
         {
-            [] => "Nobody has been invited.",
+            [] => kept.Length == 0 ? "Nobody has been invited." : "Nothing was revoked.",
             [TreasurerAccess.DefaultName] => "The treasurer's link and sign-in no longer work.",
             _ => $"The links and sign-ins of {string.Join(", ", revoked)} no longer work.",
         });
@@ -114,6 +116,27 @@ internal static class TreasurerVerb
         {
             Console.Error.WriteLine(
                 "warning: the page was started without --web-url, so its printed address works until you stop it.");
+        }
+
+        if (faults.Length > 0)
+        {
+            string rest = kept.Length == 0 ? "" : $" These keep their access: {string.Join(", ", kept)}.";
+            throw new CliException(ExitCode.Failed, $"not every file was deleted. {string.Join(' ', faults)}{rest}");
+        }
+    }
+
+    /// <returns>Why it failed; null if it did not.</returns>
+    private static string? TryRevoke(TreasurerAccess access, string name)
+    {
+        try
+        {
+            access.Revoke(name);
+            return null;
+        }
+        catch (Exception fault)
+            when (fault is IOException or UnauthorizedAccessException or StoreFaultException or CliException)
+        {
+            return $"{fault.Message.TrimEnd('.')}.";
         }
     }
 

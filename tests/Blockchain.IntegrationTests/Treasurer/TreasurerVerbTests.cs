@@ -22,6 +22,25 @@ public sealed class TreasurerVerbTests
     }
 
     [Fact]
+    public async Task A_file_that_cannot_be_deleted_is_reported_after_everyone_is_revoked()
+    {
+        using TempFolder data = new();
+        Directory.CreateDirectory(data.Sub("treasurer"));
+        await File.WriteAllTextAsync(data.Sub("treasurer", "web-url"), "https://treasurer.test/");
+        await ProcessRunner.RunAsync(data, "treasurer", "invite", "--name", "ann");
+        await ProcessRunner.RunAsync(data, "treasurer", "invite", "--name", "bob");
+
+        // Even root cannot delete a folder as a file.
+        Directory.CreateDirectory(data.Sub("treasurer", "key.ann.json"));
+        RunResult result = await ProcessRunner.RunAsync(data, "treasurer", "revoke");
+
+        Directory.GetFiles(data.Sub("treasurer"), "invitation*").Should().BeEmpty();
+        result.Output.Should().Contain("of ann, bob no longer work");
+        result.Errors.Should().Contain("key.ann.json");
+        result.ExitCode.Should().Be(1);
+    }
+
+    [Fact]
     public async Task The_units_command_prints_no_key_and_admits_only_whom_the_operator_invites()
     {
         using TempFolder data = new();

@@ -159,6 +159,33 @@ public sealed class TreasurerAccessTests
     }
 
     [Fact]
+    public async Task While_a_file_is_damaged_wrong_keys_are_refused_as_usual_and_the_log_names_it_once_a_minute()
+    {
+        await using Desk desk = await Desk.StartAsync(members: null);
+        await File.WriteAllTextAsync(Path.Combine(desk.Folder, "invitation.jo.json"), "{");
+
+        await ExpectAsync(desk, 401, OtherKey);
+        (await desk.SignInAsync(OtherKey, OtherKey)).Should().Be(HttpStatusCode.Unauthorized);
+        (await desk.SignInAsync(desk.Access.Invite("kim")[^64..], OtherKey)).Should().Be(HttpStatusCode.NoContent);
+
+        await desk.RestartAsync();
+        (await File.ReadAllLinesAsync(Path.Combine(desk.Folder, "treasurer.log")))
+            .Count(line => line.Contains("invitation.jo.json is damaged")).Should().BeInRange(1, 2);
+    }
+
+    [Fact]
+    public async Task A_key_is_registered_under_one_name()
+    {
+        await using Desk desk = await Desk.StartAsync(members: null);
+        string link = desk.Access.Invite("jo")[^64..];
+
+        (await desk.SignInAsync(link, desk.Key)).Should().Be(HttpStatusCode.Unauthorized);
+
+        desk.Access.FindHolder(desk.Key).Should().Be(TreasurerAccess.DefaultName);
+        (await desk.SignInAsync(link, OtherKey)).Should().Be(HttpStatusCode.NoContent, "the link is still unused");
+    }
+
+    [Fact]
     public void A_link_expires_after_seven_days_but_a_sign_in_does_not()
     {
         using TemporaryFolder folder = new();
