@@ -36,7 +36,7 @@ internal sealed class ImportPlan
         Errors = [.. list.Errors];
         foreach (PlannedMember member in Members)
         {
-            if ((CheckNames(member) ?? CheckExisting(member, isFromPage)) is { } error)
+            if ((CheckReserved(member) ?? CheckNames(member) ?? CheckExisting(member, isFromPage)) is { } error)
             {
                 Errors.Add((member.Row.Line, error));
             }
@@ -109,6 +109,12 @@ internal sealed class ImportPlan
         _existing.GetValueOrDefault(row.Name));
 
     private int IdOf(string name) => _ids.GetValueOrDefault(name);
+
+    // A closing list carries over accounts that exist already.
+    private string? CheckReserved(PlannedMember member) =>
+        member.Existing is null && _list.Closing is null && ClientName.IsBank(member.Row.Name)
+            ? $"the name {member.Row.Name} is reserved, because members would take it for the bank. Choose another."
+            : null;
 
     private string? CheckNames(PlannedMember member) =>
         member.Row.Guardians.Select(name => CheckName(member, "guardian", name))

@@ -49,7 +49,7 @@ internal sealed class AccountChoice(string dataDirectory, Uri bank, Cancellation
             {
                 Say($"{folder} is in use on this machine, but not for this bank. Choose another name.");
             }
-            else if (!ClientName.IsFree(name))
+            else if (!ClientName.IsFree(name) || ClientName.IsBank(name))
             {
                 Say(name.Length == 0 ? "Type a name, such as dana." : $"Invalid name: {ClientName.Rule}.");
             }

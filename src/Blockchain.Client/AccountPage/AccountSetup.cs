@@ -5,6 +5,7 @@ using Blockchain.Client.Files;
 using Blockchain.Client.Links;
 using Blockchain.Client.Receipts;
 using Blockchain.Client.Service;
+using Blockchain.Core.Ledger;
 using Blockchain.Infrastructure;
 using Blockchain.Infrastructure.Files;
 using Blockchain.Infrastructure.Http;
@@ -61,13 +62,13 @@ internal sealed class AccountSetup(MemberClient client)
     public Task JoinAsync(SetupRequest request) => client.SwitchAsync(async () =>
     {
         (Uri bank, string name) = (General(request.Invitation), LocalAccounts.Resolve(Data, request.Name));
-        if (!Core.Ledger.ClientName.IsFree(name))
+        string folder = ClientFolder.PathOf(Data, name);
+        if (!ClientName.IsFree(name) || (ClientName.IsBank(name) && !LocalAccounts.HasAccountAt(folder, bank)))
         {
             throw new FormatException($"the name {name} is reserved. Choose another.");
         }
 
         // After a join whose answer was lost, only the key shows whose account it is.
-        string folder = ClientFolder.PathOf(Data, name);
         return !LocalAccounts.HasAccountAt(folder, bank) && Find(await AccountsAsync(bank), name) is { } taken
             && taken.PublicKey != LocalAccounts.PublicKeyIn(folder)
             ? throw new CliException(

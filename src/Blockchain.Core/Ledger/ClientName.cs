@@ -11,7 +11,7 @@ public static class ClientName
     /// <summary>The rule, as a person reads it when it is broken.</summary>
     public const string Rule =
         "a name has 1 to 32 characters from A-Z, a-z, 0-9, '-', '_' and '.', starts with a letter or digit, and does "
-            + "not end with '.'. It cannot be a number, 'all', 'last' or a Windows device name, such as CON";
+            + "not end with '.'. It cannot be a number, 'all', 'last', 'bank' or a Windows device name, such as CON";
 
     /// <summary>Whether the name is allowed.</summary>
     public static bool IsValid(string name) =>
@@ -19,6 +19,10 @@ public static class ClientName
         && char.IsAsciiLetterOrDigit(name[0])
         && name[^1] != '.'
         && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.');
+
+    /// <summary>Whether people would take the name for the bank itself, so that no new account gets it. This is apart
+    /// from <see cref="IsFree"/>, because an account that has the name still needs folders on new devices.</summary>
+    public static bool IsBank(string name) => name.Equals("bank", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Whether a new client may be called so: a name must not be taken for a number, for a word of a command
     /// or for a device. Clients that have such a name keep it.</summary>

@@ -75,6 +75,10 @@ internal sealed class JoinRules(
         _ when request.KeyHandovers.Any(each => ledger.HasKey(each.From)) => JoinRefusal.InvalidKey,
         _ when ledger.HasName(request.Name) => JoinRefusal.NameTaken,
         _ when gate.Policy.IsSuspendedName(request.Name) => JoinRefusal.Suspended,
+
+        // A client with a checkpoint may have lost the account in a fork, which is not looked for after InvalidName.
+        _ when ClientName.IsBank(request.Name) =>
+            request.Checkpoint is null ? JoinRefusal.InvalidName : JoinRefusal.NameTaken,
         _ when request.IsUninvited => JoinRefusal.Uninvited,
         _ => gate.Policy.IsAdmissionOpen && CanFund(accounts: 1) ? null : JoinRefusal.AdmissionClosed,
     };

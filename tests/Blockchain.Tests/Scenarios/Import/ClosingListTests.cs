@@ -151,9 +151,9 @@ public sealed class ClosingListTests
         return plan.Members;
     }
 
-    private static OpeningTerms Terms(int id) => new(id, default, default, "", Setting.Guardians.None, null);
+    internal static OpeningTerms Terms(int id) => new(id, default, default, "", Setting.Guardians.None, null);
 
-    private static ImportedAccount Import(SampleBooks books, string name, OpeningTerms terms, long deposit = 0)
+    internal static ImportedAccount Import(SampleBooks books, string name, OpeningTerms terms, long deposit = 0)
     {
         ImportedAccount imported = books.Imported(terms, deposit);
         return imported with { Account = imported.Account with { Name = name } };
