@@ -31,7 +31,7 @@ internal static class WebEndpoints
     [
         .. WithoutProof, BankRoutes.Accounts, BankRoutes.Account, BankRoutes.Ledger, BankRoutes.Members,
         BankRoutes.Checkpoint, BankRoutes.Join, BankRoutes.Leave, BankRoutes.Keys, BankRoutes.ForkReport,
-        ClassRoutes.Board, ClassRoutes.Steps,
+        ClassRoutes.Board, ClassRoutes.Steps, ISiteApi.Route,
     ];
 
     /// <param name="hosts">Host names that it answers to, besides those of the machine.</param>
@@ -76,6 +76,7 @@ internal static class WebEndpoints
         app.MapMembership();
         app.MapKeys();
         app.MapForks();
+        app.MapSite(service, app.Services.GetRequiredService<Invitation>());
         app.Services.GetRequiredService<ClassEndpoints>().Map(app);
         app.Map(BankRoutes.Link, context => links.ServeAsync(context, stopping));
     }

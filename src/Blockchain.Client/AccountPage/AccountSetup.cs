@@ -29,7 +29,8 @@ internal sealed class AccountSetup(MemberClient client)
         {
             Uri bank = General(invitation);
             await AccountsAsync(bank);
-            return new InvitationAnswer(bank.Authority, IsPersonal: false, null, LocalAccounts.At(Data, bank));
+            return new InvitationAnswer(
+                bank.Authority, IsPersonal: false, null, LocalAccounts.At(Data, bank), await IsClosedAsync(bank));
         }
 
         return await ClaimAsync(invitation, accept: false);
@@ -230,12 +231,28 @@ internal sealed class AccountSetup(MemberClient client)
         return options.Faults().FirstOrDefault() is { } fault ? throw new FormatException(fault) : options.Bank;
     }
 
+    private Uri AddressOf(Uri bank) =>
+        new BankAddresses(bank.Fragment is "" ? LocalInvitation.Complete(bank, Data) : bank).Current;
+
+    private async Task<bool> IsClosedAsync(Uri bank)
+    {
+        try
+        {
+            using ISiteApi api = Rest.Connect<ISiteApi>(AddressOf(bank), SiteJson.Default);
+            return (await api.GetSiteAsync(client.Stopping)).IsAdmissionClosed;
+        }
+        catch (ApiException)
+        {
+            // An older bank may lack the route. A join finds out.
+            return false;
+        }
+    }
+
     private async Task<AccountDto[]> AccountsAsync(Uri bank, KeyPair? keys = null, string? refusal = null)
     {
         try
         {
-            using IBankApi api = Rest.Bank(
-                new BankAddresses(bank.Fragment is "" ? LocalInvitation.Complete(bank, Data) : bank).Current, keys);
+            using IBankApi api = Rest.Bank(AddressOf(bank), keys);
             return await api.GetAccountsAsync(client.Stopping);
         }
         catch (ApiException refused) when (refused.Status == 403)

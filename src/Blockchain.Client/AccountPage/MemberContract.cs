@@ -117,7 +117,8 @@ internal sealed record RejoinAnswer(RejoinPlan? Plan, string? Digest);
 /// <param name="Terms">Null for a general invitation, and for an account that is already on this machine.</param>
 /// <param name="Accounts">For a general invitation, this machine's accounts at that bank.</param>
 internal sealed record InvitationAnswer(
-    string Bank, bool IsPersonal, TermsAnswer? Terms, IReadOnlyList<string>? Accounts = null);
+    string Bank, bool IsPersonal, TermsAnswer? Terms, IReadOnlyList<string>? Accounts = null,
+    bool IsAdmissionClosed = false);
 
 internal sealed record TermsAnswer(
     Party Owner, string Balance, string CreditLimit, int Threshold, IReadOnlyList<Party> Guardians,

@@ -3,8 +3,8 @@ using Refit;
 
 namespace Blockchain.Infrastructure.Http;
 
-/// <summary>Tells an installed program where its bank's browser client is. This route is private to the program.
-/// </summary>
+/// <summary>What the account page must know about its bank and cannot read in the ledger. This route is private to the
+/// program.</summary>
 public interface ISiteApi : IDisposable
 {
     const string Route = "/page/site";
@@ -14,7 +14,7 @@ public interface ISiteApi : IDisposable
 }
 
 /// <param name="Url">Where the bank's links lead; null if it has no web listener.</param>
-public sealed record SiteDto(Uri? Url);
+public sealed record SiteDto(Uri? Url, bool IsAdmissionClosed = false);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(SiteDto))]

@@ -12,6 +12,22 @@ namespace Blockchain.IntegrationTests.Tabs;
 public sealed class TabAccountTests(Chromium browser)
 {
     [TabFact]
+    [Trait("Stage", "tabs")]
+    public async Task With_admission_closed_the_general_link_offers_no_new_account()
+    {
+        await using WebBank bank = await WebBank.CreateAsync("--tls");
+        await bank.RunAsync("admin", "admission", "closed");
+        await using Phone phone = new(browser);
+
+        await phone.OpenAsync(bank.Link);
+
+        await phone.SeeAsync("Recover my account");
+        (await phone.Page.InnerTextAsync("main")).Should().Contain("The bank is not opening new accounts.")
+            .And.Contain("I have a backup").And.NotContain("Open my account");
+        await phone.CheckOnPhoneAsync("admission-closed");
+    }
+
+    [TabFact]
     public async Task A_member_claims_pays_replaces_the_key_and_moves_to_the_program_and_back()
     {
         await using WebBank bank = await WebBank.CreateAsync("--tls", WebBank.RealBooks);

@@ -68,9 +68,10 @@ const claim = (invitation, terms, back) => page("Is this your account?", describ
         }
     }, back));
 
-/** @param {string} invitation @param {string} bank @param {string[]} accounts Those on this computer.
+/** @param {string} invitation
+ * @param {{ bank: string, accounts: string[], isAdmissionClosed: boolean }} answer Its accounts are on this computer.
  * @param {unknown} back */
-function choose(invitation, bank, accounts, back) {
+function choose(invitation, { bank, accounts, isAdmissionClosed }, back) {
     /** @param {string} label @param {string} help @param {string} button @param {string} route */
     function nameForm(label, help, button, route) {
         const name = input({ required: true, spellcheck: "false", autocapitalize: "none" });
@@ -85,9 +86,11 @@ function choose(invitation, bank, accounts, back) {
                 openOn("#/");
                 return post("/page/join", { invitation, name });
             })))),
-        section("I am new", nameForm("Choose an account name",
-            "Up to 32 letters and digits, without spaces or accents, such as dana. It cannot be changed.",
-            "Open my account", "/page/join"), browserRisks()),
+        section("I am new", isAdmissionClosed
+            ? note("plain", "The bank is not opening new accounts. Ask your treasurer for a personal invitation.")
+            : nameForm("Choose an account name",
+                "Up to 32 letters and digits, without spaces or accents, such as dana. It cannot be changed.",
+                "Open my account", "/page/join"), browserRisks()),
         section("I have an account, but lost my key", nameForm("Your account name",
             "This works only if your account has guardians, who must approve your new key.",
             "Recover my account", "/page/recover")),
@@ -108,10 +111,11 @@ export function welcome(state, isFirstScreen) {
     async function submit() {
         const invitation = pasted.value;
         show(refusal);
-        const { bank, isPersonal, terms, accounts: known } =
+        const answer =
             await withProgress(pasted.isConnected ? pasted.form : element, post("/page/invitation", { invitation }));
+        const { isPersonal, terms } = answer;
         if (terms || !isPersonal) {
-            replace(element, terms ? claim(invitation, terms, back()) : choose(invitation, bank, known, back()));
+            replace(element, terms ? claim(invitation, terms, back()) : choose(invitation, answer, back()));
         }
     }
 
