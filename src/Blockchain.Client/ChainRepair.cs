@@ -45,7 +45,7 @@ internal sealed class ChainRepair(string folder, ClientIdentity identity)
             "Your pending payments cannot be read, so those that have not reached the bank will not be made.");
         Check(
             Path.Combine(folder, OwedFile.Name), () => _ = new OwedFile(folder),
-            "Your marks on unpaid collections cannot be read, so those that you have forgiven will be listed again.");
+            "Your marks on unpaid collections cannot be read, so some that you had dismissed or forgiven may return.");
 
         ChainReplay readable = new(_chain, required: 0);
         readable.Run();

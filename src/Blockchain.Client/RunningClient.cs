@@ -101,6 +101,7 @@ public sealed class RunningClient : IAsyncDisposable
             string endpoint = await start(host).ConfigureAwait(false);
             RunningClient running = new(host, folder) { KeyWarning = warning };
             running.Session.Begin(endpoint);
+            _ = running.Application.CarryOverAsync(running._lifetime.ApplicationStopping);
             return running;
         }
         catch

@@ -8,7 +8,7 @@ namespace Blockchain.Core;
 public sealed record ProgramVersion(string Release, int Protocol, int OldestFormat, int NewestFormat)
 {
     /// <summary>This program.</summary>
-    public static ProgramVersion Current { get; } = new("0.12.0", Protocol: 7, OldestFormat: 1, NewestFormat: 4);
+    public static ProgramVersion Current { get; } = new("0.12.0", Protocol: 8, OldestFormat: 1, NewestFormat: 5);
 
     /// <summary>What to upgrade if another program cannot work with this one; null if it can.</summary>
     public string? FindMismatch(ProgramVersion other) => other.Protocol == Protocol ? null

@@ -31,9 +31,10 @@ KEY_INFO = bytes.fromhex("3059301306072a8648ce3d020106082a8648ce3d030107034200")
 MAX_AMOUNT = 10**15
 OUTCOMES = [None, "INSUFFICIENT_FUNDS", "UNKNOWN_ACCOUNT", "SELF_TRANSFER", "INVALID_AMOUNT", "ALREADY_PAID",
             "PAYMENT_KEY_USED", "ACCOUNT_CLOSED", "BATCH_ABORTED", "NOT_REFUNDABLE", "REFUND_EXCEEDED",
-            "ALLOWANCE_EXCEEDED", "NOT_GUARDIAN", "NOT_APPROVED", "INVALID_SETTING"]
+            "ALLOWANCE_EXCEEDED", "NOT_GUARDIAN", "NOT_APPROVED", "INVALID_SETTING", "NOT_OWED", "PAYER_SUSPENDED"]
 WITHDRAWAL, REFUND, ATOMIC, COLLECTION, CORRECTION, ALLOW, GUARDIANS, DISPLAY_NAME, APPROVE_KEY, APPROVE_CORRECTION = (
     bytes([tag]) for tag in range(129, 139))
+CLAIM_PAYMENT, FORGIVE, MARK_PAID = (bytes([tag]) for tag in range(139, 142))
 COMMON_MEMBERS = "index kind epoch clock client seq timestamp previousHash hash settled"
 KIND_MEMBERS = {"OPEN": "account name amount publicKey", "VIEW": "members bankKey",
                 "TRANSFER": "txid from to amount status reason memo paymentKey", "KEY": "account publicKey signature",
@@ -41,6 +42,7 @@ KIND_MEMBERS = {"OPEN": "account name amount publicKey", "VIEW": "members bankKe
                 "CLOSE": "account signature", "IMPORT": "account amount signature"}
 LATER_MEMBERS = {"format": 1, "paymentKey": None, "transfers": None}
 NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9._-]{0,30}[A-Za-z0-9_-])?")
+CLAIMLESS_KEY = re.compile(r"(call:[0-9A-Fa-f]{32})?")
 
 
 class Fault(Exception):
@@ -52,7 +54,7 @@ class NewerFormat(Exception):
 
 
 def check_format(number):
-    if number > 4:
+    if number > 5:
         raise NewerFormat(f"the ledger was written by a newer version (format {number})")
     require(number > 0, "its format is unknown")
     return number
@@ -144,7 +146,7 @@ class Reader:
     def terms(self, format_):
         """The bytes of a transfer's terms; empty if it has none."""
         start, tag = self.at, self.data[self.at:self.at + 1]
-        if format_ >= 3 and WITHDRAWAL <= tag <= (ATOMIC if format_ == 3 else APPROVE_CORRECTION):
+        if format_ >= 3 and WITHDRAWAL <= tag <= {3: ATOMIC, 4: APPROVE_CORRECTION, 5: MARK_PAID}[format_]:
             self.fields(self.raw(1))
         return self.data[start:self.at]
 
@@ -152,14 +154,14 @@ class Reader:
         """The fields of the terms with this tag."""
         if tag in (REFUND, ATOMIC, CORRECTION):
             return self.raw(16), self.number({REFUND: 0, ATOMIC: 2, CORRECTION: 4}[tag])
-        if tag == ALLOW:
+        if tag in (ALLOW, FORGIVE, MARK_PAID):
             return self.number(4), self.number(8)
         if tag == GUARDIANS:
             threshold, count = self.number(1), self.number(1)
             require(count <= 16, "it names too many guardians")
             return threshold, [self.number(4) for _ in range(count)]
-        if tag == DISPLAY_NAME:
-            return (self.text(70),)
+        if tag in (DISPLAY_NAME, CLAIM_PAYMENT):
+            return (self.text(70 if tag == DISPLAY_NAME else 64),)
         if tag == APPROVE_KEY:
             account, key = self.number(4), self.raw(65)
             require(key[0] == 4, "it approves something that is not a key")
@@ -178,6 +180,9 @@ class Row(namedtuple("Row", "id sender receiver amount memo key terms outcome"))
 
     def fields(self):
         return Reader(self.terms[1:]).fields(self.tag())
+
+    def is_setting(self):
+        return self.tag() >= ALLOW and self.tag() != CLAIM_PAYMENT
 
     def signer(self):
         if self.tag() == CORRECTION:
@@ -203,6 +208,7 @@ class Ledger:
         self.time = self.issued = self.deposits = self.withdrawals = 0
         self.allowances, self.guardians, self.remains, self.importable = {}, {}, {}, {}
         self.approvals = {}  # by account, then by (guardian, deposit or None for a key): the approved value
+        self.claims, self.claim_payments = {}, {}  # by (signer, key): (payer, amount, memo); the latest payment's id
 
     def add(self, block):
         reader = Reader(block)
@@ -215,7 +221,7 @@ class Ledger:
         require(format_ == self.format or (format_ > self.format and key[1] == 0), "its format is not allowed here")
         self.format = format_
         require(not self.request or key[:2] == self.key[:2], "the request before it is not finished")
-        require(1 <= kind <= (3, 4, 7, 9)[format_ - 1], "its kind is unknown")
+        require(1 <= kind <= (3, 4, 7, 9, 9)[format_ - 1], "its kind is unknown")
         if kind != 3 or format_ >= 3:
             time = reader.number(8)
             require(format_ < 3 or (time == self.time if self.request else time >= self.time), "its time is wrong")
@@ -334,7 +340,8 @@ class Ledger:
         if self.batch or terms[:1] == ATOMIC:
             self.add_to_batch(row)
         else:
-            require(outcome == self.decide(row), "its outcome is not what the replay gives")
+            is_suspended = self.format >= 5 and row.tag() == COLLECTION and outcome == 16
+            require(self.decide(row) == (0 if is_suspended else outcome), "its outcome is not what the replay gives")
             self.apply(row)
 
     def add_to_batch(self, row):
@@ -356,10 +363,13 @@ class Ledger:
     def decide(self, row, spent=0):
         if row.key and (row.signer(), row.key) in self.paid:
             return 5 if self.paid[row.signer(), row.key] == row.content() else 6
-        if row.tag() >= ALLOW:
+        refusal = self.decide_claim(row) if self.format >= 5 else 0
+        if refusal:
+            return refusal
+        if row.is_setting():
             if row.amount or row.receiver or row.sender in self.closed:
                 return 4 if row.amount else 2 if row.receiver else 7
-            decide = self.decide_approval if row.tag() >= APPROVE_KEY else self.decide_setting
+            decide = self.decide_approval if row.tag() in (APPROVE_KEY, APPROVE_CORRECTION) else self.decide_setting
             return decide(row.sender, row.tag(), row.fields())
         if not 0 < row.amount <= MAX_AMOUNT:
             return 4
@@ -372,6 +382,22 @@ class Ledger:
             return 7
         funds = self.balances[row.sender] + self.limits.get(row.sender, 0) - spent
         return self.decide_terms(row) or (1 if funds < row.amount else 0)
+
+    def decide_claim(self, row):
+        """Rules 24 and 25; 0 if they leave the outcome to the later rules."""
+        name, ends_claim = (row.signer(), row.key), row.tag() in (FORGIVE, MARK_PAID)
+        if name in self.claims:
+            stated = row.fields() if ends_claim else (row.sender, row.amount)
+            if not (ends_claim or row.tag() == COLLECTION) or (*stated, row.memo) != self.claims[name]:
+                return 6
+            return 0 if self.is_open_claim(name, *stated) else 15
+        if row.tag() == CLAIM_PAYMENT:
+            return 0 if self.is_open_claim((row.receiver, row.fields()[0]), row.sender, row.amount) else 15
+        return 15 if ends_claim else 0
+
+    def is_open_claim(self, name, payer, amount):
+        is_paid = self.refundable.get((self.claim_payments.get(name), payer, name[0]), 0) > 0
+        return self.claims.get(name, ())[:2] == (payer, amount) and not is_paid
 
     def decide_terms(self, row):
         if row.tag() == COLLECTION:
@@ -395,6 +421,8 @@ class Ledger:
             named = [fields[0]]
             if fields[1] > MAX_AMOUNT:
                 return 14
+        elif tag in (FORGIVE, MARK_PAID):
+            named = [fields[0]]
         elif tag == GUARDIANS:
             threshold, named = fields
             if named != sorted(set(named)) or not min(1, len(named)) <= threshold <= len(named):
@@ -423,20 +451,25 @@ class Ledger:
             self.allowances[owner, fields[0]] = fields[1]
         elif tag == GUARDIANS:
             self.guardians[owner], self.approvals[owner] = fields, {}
-        elif tag != DISPLAY_NAME:
+        elif tag in (APPROVE_KEY, APPROVE_CORRECTION):
             account, deposit, value = fields
             self.approvals[account][owner, deposit] = value
 
     def apply(self, row):
+        if row.tag() == COLLECTION and row.outcome in (1, 7, 11, 16) and not CLAIMLESS_KEY.fullmatch(row.key):
+            self.claims[row.signer(), row.key] = row.sender, row.amount, row.memo
         if row.outcome != 0:
             return
+        self.claims.pop((row.signer(), row.key), None)
         self.paid[row.signer(), row.key] = row.content()
-        if row.tag() >= ALLOW:
+        if row.is_setting():
             self.apply_setting(row.sender, row.tag(), row.fields())
             return
         self.balances[row.sender] -= row.amount
         if row.tag() == COLLECTION:
             self.allowances[row.sender, row.receiver] -= row.amount
+        if row.tag() == CLAIM_PAYMENT:
+            self.claim_payments[row.receiver, row.fields()[0]] = row.id
         if row.tag() == CORRECTION:
             deposit = row.fields()[0]
             self.remains[row.sender, deposit] -= row.amount
@@ -550,12 +583,16 @@ def pop_terms(block):
         return COLLECTION
     if "correctionOf" in block:
         return CORRECTION + bytes.fromhex(block.pop("correctionOf")) + block["client"].to_bytes(4, "big")
+    if "paysClaim" in block:
+        claim = block.pop("paysClaim").encode()
+        return CLAIM_PAYMENT + len(claim).to_bytes(2, "big") + claim
     return encode_setting(block.pop("setting")) if "setting" in block else b""
 
 
 def encode_setting(setting):
     tag, members = {"ALLOW": (ALLOW, "account amount"), "GUARDIANS": (GUARDIANS, "threshold guardians"),
                     "DISPLAY_NAME": (DISPLAY_NAME, "text"), "APPROVE_KEY": (APPROVE_KEY, "account publicKey"),
+                    "FORGIVE": (FORGIVE, "account amount"), "MARK_PAID": (MARK_PAID, "account amount"),
                     "APPROVE_CORRECTION": (APPROVE_CORRECTION, "account deposit amount")}[setting["type"]]
     require_members(setting, "type " + members)
     encoders = {

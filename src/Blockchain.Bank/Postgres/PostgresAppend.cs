@@ -84,7 +84,8 @@ internal static class PostgresAppend
         Set(9, changed);
         Set(10, changed.Select(account => minor.GetValueOrDefault(account)).ToArray());
         Set(11, changed.Select(account => keys.GetValueOrDefault(account)).ToArray());
-        Set(12, batch.NeedsMandateStore ? PostgresLedger.MandateFormat
+        Set(12, batch.NeedsClaimStore ? PostgresLedger.ClaimFormat
+            : batch.NeedsMandateStore ? PostgresLedger.MandateFormat
             : batch.NeedsMixedStore ? PostgresLedger.MixedFormat
             : 0);
 

@@ -22,6 +22,9 @@ public sealed class PostgresLedger : ILedgerReader, ISharedLedger
     /// <summary>The store format of a ledger that has had a policy of version 2.</summary>
     internal const int ExtendedPolicyFormat = 4;
 
+    /// <summary>The store format of a ledger with blocks of format 5.</summary>
+    internal const int ClaimFormat = 5;
+
     private const int Format = 1;
     private const string UndefinedTable = "42P01";
     private const string UndefinedSchema = "3F000";
@@ -198,7 +201,7 @@ public sealed class PostgresLedger : ILedgerReader, ISharedLedger
     internal void CheckFormat()
     {
         int format = Query($"SELECT format FROM {Schema}.writer", static row => row.GetInt32(0))[0];
-        if (format > ExtendedPolicyFormat)
+        if (format > ClaimFormat)
         {
             throw StoreFaults.Newer(_address.ToString(), $"format {format}");
         }

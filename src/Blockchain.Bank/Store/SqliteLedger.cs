@@ -21,6 +21,9 @@ public sealed class SqliteLedger : ILedgerReader
     /// <summary>The store format of a ledger that has had a policy of version 2.</summary>
     internal const long ExtendedPolicyFormat = 5;
 
+    /// <summary>The store format of a ledger with blocks of format 5.</summary>
+    internal const long ClaimFormat = 6;
+
     private const long Format = 2;
     private const int MinBlockBytes = 20;
     private const int NoCheckpointOnClose = 1006;
@@ -246,7 +249,7 @@ public sealed class SqliteLedger : ILedgerReader
             throw new IntegrityException(-1, "ledger.db has an invalid format version");
         }
 
-        if (format is > ExtendedPolicyFormat)
+        if (format is > ClaimFormat)
         {
             string writer = ReadMeta("program") is string program ? $", version {program}" : string.Empty;
             throw StoreFaults.Newer(_folder.Database, $"format {format}{writer}");

@@ -60,9 +60,14 @@ public abstract class PeriodReader
     /// <summary>Adds one block of the ranges.</summary>
     public void Add(Block block, long index)
     {
-        foreach (Posting posting in block.Postings)
+        // The end of a claim moves no money, but both statements show it.
+        IEnumerable<Posting> postings =
+            block.Movement is ({ Terms: Setting.EndClaim { Payer: var payer }, From: var collector }, Outcome.Success)
+                ? [new Posting(payer, Money.Zero, collector), new Posting(collector, Money.Zero, payer)]
+                : block.Postings.Where(each => each.Amount != Money.Zero);
+        foreach (Posting posting in postings)
         {
-            if (!_openings.ContainsKey(posting.Account) || posting.Amount == Money.Zero)
+            if (!_openings.ContainsKey(posting.Account))
             {
                 continue;
             }

@@ -17,6 +17,7 @@ public sealed class ReportBuilder(LedgerState ledger, long count, Period period)
     private readonly Dictionary<int, Turnover> _accounts = [];
     private readonly Dictionary<string, Turnover> _operations = Operations.ToDictionary(x => x, _ => default(Turnover));
     private readonly long _latestMs = Math.Max(ledger.Bookings.LatestMs, ledger.Bookings.LatestPayerMs);
+    private readonly FailedCollection[] _unpaid = [.. ledger.Collections.FindOpenAt(period.UntilMs, count)];
 
     /// <summary>The report.</summary>
     public Report Build()
@@ -32,6 +33,9 @@ public sealed class ReportBuilder(LedgerState ledger, long count, Period period)
             [.. Operations.Select(FlowOf)], IsFinal, Note)
         {
             ClosingDay = Period.To ?? (Period.From > latest ? Period.From.Value : latest),
+            Unpaid = Array.ConvertAll(_unpaid, claim => new ReportClaim(
+                claim.Index, NameOf(claim.Transfer.From), NameOf(claim.Transfer.To), $"{claim.Transfer.Amount}",
+                claim.Transfer.Memo)),
         };
     }
 

@@ -1,3 +1,4 @@
+using Blockchain.Core.Protocol;
 using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Bookkeeping.Statements;
@@ -18,6 +19,13 @@ internal static class ReportTable
         IEnumerable<string> terms = report.Flows.Where(flow => flow.Net != "0.00").Select(
             flow => $" {(flow.Net.StartsWith('-') ? '-' : '+')} {Labels.Of(flow)} {flow.Net.TrimStart('-')}");
         writer.WriteLine($"opening {report.OpeningBalance}{string.Concat(terms)} = closing {report.ClosingBalance}");
+        if (report.Unpaid.Count > 0)
+        {
+            Tables.WriteText(
+                writer, "\nUnpaid collections, which no balance includes", [">block", "from", "to", ">amount", "memo"],
+                report.Unpaid.Select(each =>
+                    (string[])[$"{each.Block}", each.Payer, each.Collector, each.Amount, Wording.Plain(each.Memo)]));
+        }
     }
 
     public static void WriteCsv(Report report, TextWriter writer) => Tables.WriteCsv(

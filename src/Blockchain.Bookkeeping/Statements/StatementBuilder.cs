@@ -71,8 +71,11 @@ public sealed class StatementBuilder(LedgerState ledger, long count, IEnumerable
         }
 
         DateOnly? valueDate = ((block as OperatorBlock)?.Order as OperatorOrder.Deposit)?.ValueDate;
+        string memo = block.Movement?.Transfer.Terms is Setting.EndClaim end
+            ? $"{end.Amount} {(end.IsPaid ? "marked as paid" : "forgiven")}{(block.Memo is "" ? "" : ": ")}{block.Memo}"
+            : block.Memo;
         (CollectionsMarshal.GetValueRefOrAddDefault(_entries, posting.Account, out _) ??= []).Add(new Entry(
-            posting, index, unixMs, Period.Zone.DayOf(unixMs), block.Operation, block.Memo, valueDate, corrects));
+            posting, index, unixMs, Period.Zone.DayOf(unixMs), block.Operation, memo, valueDate, corrects));
     }
 
     private readonly record struct Entry(

@@ -48,7 +48,7 @@ internal static class CompletionSource
     private static string[] Behind(string command, int place, string[] names) => (command, place) switch
     {
         ("transfer" or "allow" or "collect" or "mandate" or "statement", 1) or ("guardians", > 1) => names,
-        ("owed", 1) => ["dismiss", "forgive"],
+        ("owed", 1) => ["dismiss", "forgive", "paid", "pay"],
         ("approve", 1) => ["correction", "key"],
         ("balance", 1) => [.. names, "all"],
         ("history", 1) => [.. names, "last"],

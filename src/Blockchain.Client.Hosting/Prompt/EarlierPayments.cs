@@ -59,22 +59,6 @@ internal sealed class EarlierPayments(IClientSession session)
         ];
     }
 
-    /// <summary>The collections that the bank has refused since this was asked last. Call it after
-    /// <see cref="TakeNoticesAsync"/>, which covers the other ways in which a stored transfer ends unpaid.</summary>
-    public async Task<Transfer[]> TakeRefusedAsync()
-    {
-        Transfer[] collections = [.. session.Unfinished.Where(each => each.Terms is TransferTerms.Collection)];
-        if (collections.Length == 0)
-        {
-            return [];
-        }
-
-        (Transfer[] pending, HeldTransfer[] foreign) = await _queries.UnsettledAsync();
-        Transfer[] ended = [.. collections.Except(pending).Except(foreign.Select(each => each.Transfer))];
-        Dictionary<TransferId, long> settled = await _queries.BlocksOfAsync(ended);
-        return Array.FindAll(ended, each => !settled.ContainsKey(each.Id) && TryTell(each.Id));
-    }
-
     /// <summary>Completes when none is pending.</summary>
     public async Task SettleAsync(TimeProvider time, CancellationToken cancellationToken)
     {

@@ -148,10 +148,5 @@ public sealed class LocalTarget(IClientSession session, Script script, TimeProvi
         }
 
         Array.ForEach(await _earlier.TakeNoticesAsync(), script.Notice);
-        foreach (Transfer refused in await _earlier.TakeRefusedAsync())
-        {
-            Rejection reason = Rejection.Of(SubmitFault.PayerSuspended);
-            script.Notice($"from before: {(await session.NamesAsync()).Of(refused)}: {reason.Message}");
-        }
     }
 }

@@ -44,7 +44,7 @@ internal sealed class AccountRoutes(MemberClient client)
         ("POST", ["page", "answer"]) => AnswerAsync,
         _ when OwnerRoutes.Find(method, path) is var (route, id) =>
             (request, host) => route.Handle(request, host.Application, id),
-        _ => HeldRoutes.Find(method, path) ?? RequestRoutes.Find(method, path),
+        _ => HeldRoutes.Find(method, path) ?? RequestRoutes.Find(method, path) ?? SplitRoutes.Find(method, path),
     };
 
     // A follower learns of blocks up to two seconds late, and a payee may just have joined or changed its name.

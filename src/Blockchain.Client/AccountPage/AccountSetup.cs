@@ -243,7 +243,7 @@ internal sealed class AccountSetup(MemberClient client)
         }
         catch (ApiException)
         {
-            // An older bank may lack the route. A join finds out.
+            // The join says what is wrong.
             return false;
         }
     }

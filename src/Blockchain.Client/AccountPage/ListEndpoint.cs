@@ -54,7 +54,8 @@ internal static class ListEndpoint
             return ApiResponse.Ok(unread with { Errors = [held] });
         }
 
-        BatchOrder order = new(list.Rows)
+        // The page shows that day itself, in the member's time zone.
+        BatchOrder order = new([.. list.Rows.Select(row => row with { KeyUsedOn = null })])
         {
             IsCollection = collect,
             DryRun = dryRun,
@@ -62,20 +63,34 @@ internal static class ListEndpoint
             Questions = list.Questions,
             Reviewed = reviewed,
         };
-        BatchResult result = await op.Batches.RunAsync(order, op.Wait(limit: BankWait.Patience), request.Aborted);
+        return await AnswerAsync(order, list.Notes, request, op, answer => answer with
+        {
+            Columns = unread.Columns,
+            Remarks = list.Columns.Remarks.ConvertAll(remark => remark.Text),
+        });
+    }
+
+    /// <summary>Runs a list, and describes its rows.</summary>
+    /// <param name="complete">Adds what the list's source has to say.</param>
+    public static async Task<ApiResponse> AnswerAsync(
+        BatchOrder order, IEnumerable<string> notes, ApiRequest request, Operation op,
+        Func<ListAnswer, ListAnswer> complete)
+    {
+        BankWait wait = op.Wait(limit: OrderHandler.WaitLimit(request));
+        BatchResult result = await op.Batches.RunAsync(order, wait, request.Aborted);
         Party[] parties = await op.Accounts.PartiesAsync();
         if (result.Rejection is { } rejection)
         {
             return rejection.ToProblem();
         }
 
-        ListAnswer answer = Describe(result, list, collect, parties, op.Copy.State) with
-        {
-            Columns = unread.Columns,
-            Remarks = list.Columns.Remarks.ConvertAll(remark => remark.Text),
-            Doubts = result.Plan.Questions.Lines,
-        };
-        return ApiResponse.Ok(dryRun ? await MarkTwinsAsync(answer, result.Plan, collect, op) : answer);
+        ListAnswer answer = complete(
+            Describe(result, notes, order.IsCollection, parties, op.Copy.State) with
+            {
+                Doubts = result.Plan.Questions.Lines,
+            });
+        return ApiResponse.Ok(
+            order.DryRun ? await MarkTwinsAsync(answer, result.Plan, order.IsCollection, op) : answer);
     }
 
     // The planner would refuse each of these rows in a command's words.
@@ -102,7 +117,7 @@ internal static class ListEndpoint
             return answer;
         }
 
-        (string verb, string past) = collect ? ("collect", "collected") : ("pay", "paid");
+        (string verb, string past) = collect ? ("ask for", "asked for") : ("pay", "paid");
         string doubt = $"You just {past} {lines.Count} of these rows: the same amounts for the same accounts are "
             + $"pending or held, or were {past} in the last 24 hours. Confirm only if you want to {verb} them "
             + "again.";
@@ -130,7 +145,7 @@ internal static class ListEndpoint
     }
 
     private static ListAnswer Describe(
-        BatchResult result, TransferList list, bool isCollection, Party[] parties, CopyState copy)
+        BatchResult result, IEnumerable<string> notes, bool isCollection, Party[] parties, CopyState copy)
     {
         BatchPlan plan = result.Plan;
         string[] stale = copy.Level switch
@@ -139,7 +154,7 @@ internal static class ListEndpoint
             CopyLevel.Stale => ["This comes from your own records. The bank could not be asked."],
             _ => [],
         };
-        string[] warnings = [.. list.Notes, .. plan.Questions.Lines, .. plan.Notes.Lines, .. stale];
+        string[] warnings = [.. notes, .. plan.Questions.Lines, .. plan.Notes.Lines, .. stale];
         if (result.FaultOf("the list") is { } fault)
         {
             return new(fault.Causes, warnings, [], "0.00", []);
@@ -149,12 +164,13 @@ internal static class ListEndpoint
         [
             .. plan.Items.Select(item => new ListAnswerRow(
                 item.Line, parties[(isCollection ? item.Transfer.From : item.Transfer.To) - 1], $"{item.Order.Amount}",
-                item.Order.Memo, $"{item.Status}", item.Reason, item.Note, item.IsSubmitted, item.Order.Key)),
+                item.Order.Memo, $"{item.Status}", item.Reason is null ? null : BatchPlan.CauseOf(item), item.Note,
+                item.IsSubmitted, item.Order.Key, item.Status == BatchStatus.PaidBefore ? item.Transfer.UnixMs : null)),
         ];
         PartyAmount[] owing =
         [
             .. plan.Owing.Select(owed => new PartyAmount(
-                parties[owed.Key - 1], BatchPlan.Total(owed), [.. owed.Select(item => item.Reason!).Distinct()])),
+                parties[owed.Key - 1], BatchPlan.Total(owed), [.. owed.Select(BatchPlan.CauseOf).Distinct()])),
         ];
         return new ListAnswer([], warnings, rows, BatchPlan.Total(plan.Unpaid), owing);
     }

@@ -158,9 +158,10 @@ internal sealed record ListAnswer(
 /// <param name="Status">The name of a <see cref="BatchStatus"/>.</param>
 internal sealed record ListAnswerRow(
     int Line, Party Party, string Amount, string Memo, string Status, string? Reason, string? Note, bool IsSubmitted,
-    string Key);
+    string Key, long? PaidMs);
 
-/// <param name="Claims">The latest of the <paramref name="ClaimCount"/> claims against the account.</param>
+/// <param name="Claim">The claim against the account, if there is exactly one.</param>
 /// <param name="LowPayerCount">How many allowances for this account would not cover its last collection again.</param>
 public sealed record OwedNotices(
-    int OwedCount, int ClaimCount, OwedRow[] Claims, LowAllowance[] LowAllowances, int LowPayerCount);
+    int OwedCount, string OwedTotal, int ClaimCount, string ClaimTotal, OwedRow? Claim, LowAllowance[] LowAllowances,
+    int LowPayerCount);

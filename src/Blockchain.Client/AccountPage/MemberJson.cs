@@ -19,6 +19,8 @@ namespace Blockchain.Client.AccountPage;
 [JsonSerializable(typeof(RejoinRequest))]
 [JsonSerializable(typeof(RejoinAnswer))]
 [JsonSerializable(typeof(ListAnswer))]
+[JsonSerializable(typeof(SplitRequest))]
+[JsonSerializable(typeof(Asked[]))]
 [JsonSerializable(typeof(EntryPage))]
 [JsonSerializable(typeof(BalanceList))]
 [JsonSerializable(typeof(ReconcileAnswer))]

@@ -9,8 +9,6 @@ namespace Blockchain.Client.AccountPage;
 /// <summary>Describes a running client and its bank for the page.</summary>
 internal static class RunningStates
 {
-    private const int MaxClaims = 3;
-
     // The bank does not announce an ALARM to its followers, so a page that someone is looking at has to ask.
     private static readonly TimeSpan AlarmCheckInterval = TimeSpan.FromSeconds(10);
 
@@ -51,7 +49,8 @@ internal static class RunningStates
             HasInvalidBlocks = freshness.HasInvalidBlocks,
             Copy = await CopyStatus.ReadAsync(session),
             Owed = new(
-                owed.Owed.Length, owed.Claims.Length, [.. owed.Claims.TakeLast(MaxClaims)], owed.LowAllowances,
+                owed.Owed.Length, OwedRow.Total(owed.Owed), owed.Claims.Length, OwedRow.Total(owed.Claims),
+                owed.Claims is [var only] ? only : null, owed.LowAllowances,
                 await debts.CountLowPayerNoticesAsync()),
             IsBankRestoring = refusal is { IsRestoring: true },
             IsBankAlarmed = refusal is { IsAlarm: true },

@@ -1,9 +1,10 @@
 using Blockchain.Client.Application;
+using Blockchain.Infrastructure;
 using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Client.Api;
 
-/// <summary>Lists, retries and forgives unpaid collections.</summary>
+/// <summary>Lists, retries and ends unpaid collections.</summary>
 internal static class OwedHandlers
 {
     public static Task<ApiResponse> ReadAsync(ApiRequest request, ClientApplication app) =>
@@ -16,7 +17,7 @@ internal static class OwedHandlers
             return new ApiResponse(204);
         });
 
-    public static async Task<ApiResponse> ForgiveAsync(ApiRequest request, ClientApplication app)
+    public static async Task<ApiResponse> EndAsync(ApiRequest request, ClientApplication app, bool isPaid)
     {
         RequestFields fields = await RequestFields.ReadAsync(request, ["row"]);
         if (FindError(fields) is not null || fields.DryRun || fields["row"] is not { } key)
@@ -24,8 +25,24 @@ internal static class OwedHandlers
             return ApiResponse.BadRequest(FindError(fields) ?? "'row' is required, and there is no dry run.");
         }
 
-        return await app.AnswerAsync(Requirement.Read, request, async op =>
-            (await op.Owed.ForgiveAsync(key))?.ToProblem() ?? ApiResponse.Ok(await op.Owed.ReadAsync()));
+        ClaimOrder.End order = new(key, isPaid);
+        return await OrderHandler.WhenReadyAsync(order.Requirement, fields, request, app, async op =>
+        {
+            BankWait wait = op.Wait(limit: OrderHandler.WaitLimit(request));
+            TransferResult result = await op.RunAsync(order, dryRun: false, wait, request.Aborted);
+            if (result is TransferResult.Settled settled)
+            {
+                op.Session.Told(settled.Event.Block.Transfer.Id);
+            }
+
+            return result switch
+            {
+                TransferResult.Rejected rejected => rejected.Reason.ToProblem(),
+                { Effect: WriteOutcome.NotApplied } =>
+                    Rejection.Refused($"it was not recorded: {result.ToPayment().Reason ?? "canceled"}.").ToProblem(),
+                _ => new ApiResponse(result.Effect == WriteOutcome.Applied ? 200 : 202, await op.Owed.ReadAsync()),
+            };
+        });
     }
 
     public static async Task<ApiResponse> CollectAsync(ApiRequest request, ClientApplication app)

@@ -161,7 +161,18 @@ public static class OwnerRoutes
             Tags = [OwedTag],
         },
         Order<OwedRequest, OwedAnswer>(
-            "/owed/forgive", "forgiveOwed", "Drops an unpaid collection.", OwedHandlers.ForgiveAsync, takesKey: false),
+            "/owed/forgive", "forgiveOwed", "Gives up an unpaid collection, for good.",
+            static (request, app) => OwedHandlers.EndAsync(request, app, isPaid: false), takesKey: false),
+        Order<OwedRequest, OwedAnswer>(
+            "/owed/paid", "markOwedPaid", "Ends an unpaid collection that was paid in another way.",
+            static (request, app) => OwedHandlers.EndAsync(request, app, isPaid: true), takesKey: false),
+        Order<ClaimPaymentRequest, Payment>(
+            "/owed/pay", "payOwed", "Pays what another account has failed to collect from this one.",
+            OrderHandler.Create(
+                ["collector", "row", "amount", "strict"], "'collector' and 'row' are required.",
+                static fields => (fields["collector"], fields["row"]) is ({ } collector, { } row)
+                    ? new ClaimOrder.Pay(collector, row, fields["amount"])
+                    : null)) with { Tags = [OwedTag] },
         Order<OwedRequest, PaymentBatch>(
             "/owed/collect", "collectOwed", "Retries the unpaid collections, or one even if it is held.",
             OwedHandlers.CollectAsync, takesKey: false),

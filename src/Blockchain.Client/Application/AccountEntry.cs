@@ -32,8 +32,21 @@ public sealed record AccountEntry(string? Id, long UnixMs, string Kind, Party? O
 
     public bool CanCancel { get; init; }
 
-    public static AccountEntry Of(Transfer transfer, int account, Func<int, Party?> party) => new(
-        $"{transfer.Id}", transfer.UnixMs, transfer.Operation,
-        party(transfer.From == account ? transfer.To : transfer.From),
-        $"{(transfer.To == account ? transfer.Amount : new Money(-transfer.Amount.Minor))}", transfer.Memo);
+    /// <summary>The amount of the claim that it forgives or marks as paid, negative for the payer; otherwise null.
+    /// </summary>
+    public string? Ended { get; init; }
+
+    public static AccountEntry Of(Transfer transfer, int account, Func<int, Party?> party)
+    {
+        Setting.EndClaim? end = transfer.Terms as Setting.EndClaim;
+        (int from, int to) = end is null ? (transfer.From, transfer.To) : (end.Payer, transfer.From);
+        return new(
+            $"{transfer.Id}", transfer.UnixMs, transfer.Operation, party(from == account ? to : from),
+            Signed(transfer.Amount), transfer.Memo)
+        {
+            Ended = end is null ? null : Signed(end.Amount),
+        };
+
+        string Signed(Money amount) => $"{(to == account ? amount : new Money(-amount.Minor))}";
+    }
 }

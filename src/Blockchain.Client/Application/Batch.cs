@@ -35,7 +35,7 @@ public sealed record BatchOrder(IReadOnlyList<BatchRow> Rows)
     /// <summary>Whether the rows are collections. One that the ledger would abort is submitted only once.</summary>
     public bool IsCollection { get; init; }
 
-    /// <summary>Whether to collect rows that are held or forgiven.</summary>
+    /// <summary>Whether to collect rows that are held.</summary>
     public bool OverridesHolds { get; init; }
 
     /// <summary>Whether a row is held if it may be returned, or partly paid by hand. That is so until those questions
@@ -174,11 +174,16 @@ public sealed record BatchPlan(
 
     public IEnumerable<BatchItem> Pending => Items.Where(item => item.Status == BatchStatus.Pending);
 
-    /// <summary>The collections that failed or would fail, by payer.</summary>
+    /// <summary>The collections that failed or would fail, or whose payer may have paid by hand, by payer.</summary>
     public IEnumerable<IGrouping<int, BatchItem>> Owing => Items
         .Where(item => item is { Order.Terms: TransferTerms.Collection, Reason: not null })
-        .Where(item => item.Status != BatchStatus.Held)
+        .Where(item => item.Status != BatchStatus.Held || item.MayBePaidByHand)
         .GroupBy(item => item.Transfer.From);
+
+    /// <summary>Why a row is among the <see cref="Owing"/>: a reason code, or what the collector has to decide.
+    /// </summary>
+    public static string CauseOf(BatchItem item) =>
+        item.MayBePaidByHand ? "money was sent since, so decide whether that paid it" : item.Reason!;
 
     public bool IsCovered => !Unpaid.Any() || Sum(Unpaid) <= Available.Minor / 100m;
 

@@ -151,7 +151,7 @@ public sealed class BatchOperations(
     {
         if (order is { IsCollection: true, DryRun: false })
         {
-            await copy.AwaitFormatAsync(Block.MandateFormat);
+            await copy.AwaitFormatAsync(Block.ClaimFormat);
             await copy.BeforeCollectingAsync(rowKeys, order.IsStrict);
         }
         else if (order is { IsAtomic: true, DryRun: false })

@@ -44,7 +44,7 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, BatchOrder batch)
 
         Money available = await session.ReadAsync(process =>
         {
-            if (checker.Errors.Count == 0)
+            if (order.IsCollection && checker.Errors.Count == 0)
             {
                 CollectionCheck collections = new(process, session.Owed, keys);
                 collections.Mark(planner._items, order);
@@ -67,12 +67,19 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, BatchOrder batch)
         session.ReadAsync(process =>
         {
             LedgerState ledger = process.Ledger;
-            IEnumerable<Transfer> used = (ledger.Find(process.Id)?.KeyedTransfers ?? [])
-                .Where(each => ledger.FindPaid(process.Id, each.PaymentKey)?.Id == each.Id || IsOwed(each));
-            return new ListLedger(ledger.Accounts, withKeys ? used.Concat(process.Pending) : []);
+            IEnumerable<Transfer> paid = (ledger.Find(process.Id)?.KeyedTransfers ?? [])
+                .Where(each => ledger.FindPaid(process.Id, each.PaymentKey)?.Id == each.Id);
 
-            // A failed row that moved to another key would be owed twice, or lose its hold.
-            bool IsOwed(Transfer row) => ledger.Collections.FindFailure(process.Id, row.PaymentKey)?.Transfer == row;
+            // A failed row that moved to another key would be collected although it is owed, paid or forgiven.
+            IEnumerable<Transfer> claimed = ledger.Collections.Histories
+                .Where(each => each.Collector == process.Id).SelectMany(each => each.Claimed)
+                .Where(each => ledger.Collections.FindClaim(process.Id, each.PaymentKey)?.Transfer == each
+                    || (ledger.FindPaid(process.Id, each.PaymentKey) is { Terms: Setting.EndClaim } end
+                        && FailedCollection.IsMeant(each, end)))
+                .DistinctBy(each => each.PaymentKey);
+            IEnumerable<Transfer> used =
+                paid.Concat(claimed).Concat(process.Pending).Where(each => each.Terms is not Setting.EndClaim);
+            return new ListLedger(ledger.Accounts, withKeys ? used : []);
         });
 
     private static string? CheckOwnAccount(BatchRow row, Transfer transfer, ClientProcess process)
@@ -120,7 +127,7 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, BatchOrder batch)
         {
             AccountError = CheckOwnAccount(row, check.Transfer, process),
             Terms = (check.Transfer.From, check.Transfer.To, order.Amount),
-            IsRepeat = check.Key.IsRetry,
+            IsRepeat = check.Key.IsRetry || check.Ending is not null,
             Error = process.Ledger.Find(check.Transfer.To) is { IsClosed: true } payee
                 ? $"the account of {payee.Name} is closed."
                 : row.Error ?? check.Rejection?.Summary,
@@ -135,6 +142,8 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, BatchOrder batch)
 
         BatchItem item = new(row.Line, order, check.Transfer, BatchStatus.Ready, null);
         _items.Add(check.Key.IsRetry ? Repeat(row, check.Key)
+            : check.Ending is { } end
+                ? item with { Status = BatchStatus.Forgiven, Note = end.IsPaid ? "marked as paid" : null }
             : batch.IsStrict && row.Returned is { } reason
                 ? item with { Status = BatchStatus.Held, Refusal = reason, AwaitsAnswer = true }
             : item);

@@ -25,6 +25,8 @@ public readonly record struct Caller(Action<string>? Notice, Rejection? Unready,
 /// </summary>
 public sealed class ClientApplication(IClientSession session, TimeProvider time)
 {
+    private static readonly TimeSpan CarryOverEvery = TimeSpan.FromSeconds(1);
+
     public IClientSession Session => session;
 
     public ILogger Logger { get; init; } = NullLogger.Instance;
@@ -55,8 +57,26 @@ public sealed class ClientApplication(IClientSession session, TimeProvider time)
             return (refuse(obstacle), CopyState.Current);
         }
 
+        if (requirement.Submits && copy.Obstacle is null)
+        {
+            await new OwedOperations(session).CarryOverAsync(copy);
+        }
+
         T answer = await run(new Operation(this, copy, caller.Attempt ?? new()));
         return (answer, copy.State);
+    }
+
+    /// <summary>Has a client that stays connected <see cref="OwedOperations.CarryOverAsync"/>, even if it never pays.
+    /// </summary>
+    public async Task CarryOverAsync(CancellationToken stopping)
+    {
+        for (bool isDone = session.Owed?.HasForgiven != true; !isDone;)
+        {
+            await Task.Delay(CarryOverEvery, time, stopping);
+            isDone = session.BankReachable && (await RunAsync(
+                Requirement.Read, new Caller(null, null, stopping),
+                async op => op.Copy.State.IsCurrent && await op.Owed.CarryOverAsync(op.Copy), _ => false)).Answer;
+        }
     }
 
     /// <summary>How one caller waits.</summary>

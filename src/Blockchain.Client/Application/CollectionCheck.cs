@@ -1,6 +1,5 @@
 using Blockchain.Client.Files;
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
 using Blockchain.Core.Protocol.Client;
 using Blockchain.Infrastructure.Text;
 
@@ -18,15 +17,13 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
     /// <summary>About rows that <see cref="Mark"/> has left ready.</summary>
     public List<(int Line, string Text)> Notes { get; } = [];
 
-    /// <summary>Whether an order is a new collection with a key, or takes the key of an unpaid one.</summary>
-    public static bool Concerns(OrderCheck check, ClientProcess process) =>
-        check is { Key.State: KeyState.New, Rejection: null, Transfer: { PaymentKey: not "" and var key } transfer }
-            && (transfer.Terms is TransferTerms.Collection
-                || process.Ledger.Collections.FindFailure(process.Id, key) is not null);
+    /// <summary>Whether an order is a new collection with a key.</summary>
+    public static bool Concerns(OrderCheck check) => check is
+    { Key.State: KeyState.New, Rejection: null, Transfer: { PaymentKey: not "", Terms: TransferTerms.Collection } };
 
     public static Rejection Held(Transfer collection, string cause) => new(
         RejectionCode.CollectionHeld,
-        $"{collection.PaymentKey} is held: {cause}. If that paid it, run 'owed forgive KEY', and collect any rest "
+        $"{collection.PaymentKey} is held: {cause}. If that paid it, run 'owed paid KEY', and collect any rest "
             + "under a new key. If not, run 'collect --owed KEY'.");
 
     /// <summary>Completes the check of a single order that this class <see cref="Concerns"/>.</summary>
@@ -34,43 +31,37 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
     public OrderCheck Review(OrderCheck check, bool isStrict, bool isListRow)
     {
         Transfer transfer = check.Transfer;
-        bool isCollection = transfer.Terms is TransferTerms.Collection;
-        check = isCollection ? check with { Warning = check.Warning ?? DescribeLookalike(transfer) } : check;
+        check = check with { Warning = check.Warning ?? DescribeLookalike(transfer) };
         if (isListRow || FailureOf(transfer) is null)
         {
             return check;
         }
 
-        string? sent = DescribeSent(transfer)?.Insert(0, "may have been paid by hand: ");
-        string[] doubts = [.. new[] { DescribeReplaced(transfer), sent }.OfType<string>()];
+        string? sent = DescribeSent(transfer);
         return check with
         {
             Rejection = FindObjection(transfer, isStrict),
-            HasDoubt = sent is not null && isCollection,
-            Warning = doubts is [] ? check.Warning : $"this {string.Join(", and ", doubts)}.",
+            HasDoubt = sent is not null,
+            Warning = sent is null ? check.Warning : $"this may have been paid by hand: {sent}.",
         };
     }
 
-    /// <summary>Changes the status of a valid list's rows in place.</summary>
+    /// <summary>Changes the status of a valid collection list's rows in place.</summary>
     public void Mark(List<BatchItem> items, BatchOrder order)
     {
         for (int i = 0; i < items.Count; i++)
         {
             items[i] = items[i].Status switch
             {
-                BatchStatus.Ready => order.IsCollection ? Screen(items[i], order) : NoteReplaced(items[i]),
-                BatchStatus.PaidBefore when order.IsCollection => NoteRefund(items[i]),
+                BatchStatus.Ready => Screen(items[i], order),
+                BatchStatus.PaidBefore => NoteRefund(items[i]),
                 _ => items[i],
             };
         }
 
-        if (!order.IsCollection)
-        {
-            return;
-        }
-
         int[] unpaid = [.. Enumerable.Range(0, items.Count).Where(i => items[i].Status == BatchStatus.Ready)];
-        foreach ((int i, Outcome outcome) in unpaid.Zip(Ledger.Preview([.. unpaid.Select(i => items[i].Transfer)])))
+        Transfer[] rows = [.. unpaid.Select(i => items[i].Transfer)];
+        foreach ((int i, Outcome outcome) in unpaid.Zip(Ledger.Preview(rows, process.HasSuspendedPayer)))
         {
             items[i] = outcome == Outcome.Success ? items[i] : Abort(items[i], outcome);
             if (outcome == Outcome.Success && !order.OverridesHolds && DescribeSent(items[i].Transfer) is { } sent)
@@ -96,7 +87,8 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
     public string? FindRowHold(Transfer row, BatchOrder order)
     {
         SentSince sent = SentSinceFailure(row);
-        bool isHeld = sent.Total > 0 && (order.IsStrict || (!order.OverridesHolds && MayBePaid(row, sent)));
+        bool isHeld = sent.Total > 0
+            && (order.IsStrict || (!order.OverridesHolds && sent.Covering(row.Amount) is not null));
         return isHeld ? $"it may have been paid by the transfers up to block {sent.Latest}, {sent.Sum} in all" : null;
     }
 
@@ -109,26 +101,20 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
     {
         if (IsForgiven(collection))
         {
-            return Rejection.Refused($"{collection.PaymentKey} was forgiven. 'collect --owed KEY' collects it anyway.");
+            return Rejection.Refused($"{collection.PaymentKey} was forgiven. Only a new key would collect it.");
         }
 
         return FindSingleHold(collection, isStrict) is { } cause ? Held(collection, cause) : null;
     }
 
-    /// <summary>Names the other unpaid collection that has a transfer's key; null if there is none.</summary>
-    private string? DescribeReplaced(Transfer transfer) =>
-        FailureOf(transfer)?.Transfer is { } old && !IsRecorded(transfer) && !IsForgiven(old)
-            ? $"replaces the unpaid {old.Amount} from {Ledger.Find(old.From)!.Name} under this key"
-            : null;
-
-    /// <summary>A warning if a single collection's new key looks like that of an equal, unpaid one.</summary>
+    /// <summary>A warning if a single collection's new key looks like that of an equal one that failed.</summary>
     private string? DescribeLookalike(Transfer collection) => FindLookalike(collection, KeyLookalikes.Typed) is { } key
-        ? $"the key '{collection.PaymentKey}' resembles that of the unpaid row '{key}', but counts as a new key."
+        ? $"the key '{collection.PaymentKey}' resembles that of the failed row '{key}', but counts as a new key."
         : null;
 
     private BatchItem Screen(BatchItem item, BatchOrder order)
     {
-        if (!order.OverridesHolds && IsForgiven(item.Transfer))
+        if (IsForgiven(item.Transfer))
         {
             return item with { Status = BatchStatus.Forgiven };
         }
@@ -148,21 +134,15 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
             return item with { Status = BatchStatus.Held, Refusal = $"it seems to repeat the row '{key}'{advice}" };
         }
 
-        item = NoteReplaced(NoteSent(item));
-        return process.HasSuspendedPayer(item.Transfer)
-            ? Untracked(item with { Status = BatchStatus.Refused, Refusal = Wording.Of(SubmitFault.PayerSuspended) })
-            : item;
+        return NoteSent(item);
     }
 
-    private BatchItem Abort(BatchItem item, Outcome outcome) =>
-        item with { Status = BatchStatus.Aborted, Outcome = outcome, RecordsFailure = !IsRecorded(item.Transfer) };
-
-    private BatchItem Untracked(BatchItem item) => IsRecorded(item.Transfer)
-        ? item
-        : item with { Note = "not recorded as owed; repeat this row later, unless it is paid by hand" };
-
-    private BatchItem NoteReplaced(BatchItem item) =>
-        DescribeReplaced(item.Transfer) is { } note ? item with { Note = note } : item;
+    private BatchItem Abort(BatchItem item, Outcome outcome) => item with
+    {
+        Status = BatchStatus.Aborted,
+        Outcome = outcome,
+        RecordsFailure = FailureOf(item.Transfer) is null,
+    };
 
     private BatchItem NoteSent(BatchItem item) =>
         DescribeSent(item.Transfer) is { } note ? item with { Note = note } : item;
@@ -173,9 +153,6 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
             : item;
 
     private FailedCollection? FailureOf(Transfer row) => Ledger.Collections.FindFailure(process.Id, row.PaymentKey);
-
-    private bool IsRecorded(Transfer row) => FailureOf(row)?.Transfer is { } old
-        && (old.From, old.Amount, old.Memo) == (row.From, row.Amount, row.Memo);
 
     private bool IsForgiven(Transfer row) => decisions?.IsForgiven(Ledger.Find(row.From)!.Name, row.PaymentKey) == true;
 
@@ -190,8 +167,7 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
 
         if (!_failed.TryGetValue(row.From, out ILookup<string, Transfer>? failed))
         {
-            _failed[row.From] = failed =
-                history.Failures.Select(each => each.Transfer).ToLookup(each => lookalikes.FormOf(each.PaymentKey));
+            _failed[row.From] = failed = history.Claimed.ToLookup(each => lookalikes.FormOf(each.PaymentKey));
         }
 
         string key = row.PaymentKey;
@@ -201,16 +177,9 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
                 || (lookalikes.FromCsv && KeyForms.IsResaved(other, key)));
     }
 
-    // A list may have changed the row's amount since it failed.
-    private bool MayBePaid(Transfer row, SentSince sent) =>
-        sent.Covering(new Money(Math.Min(row.Amount.Minor, FailureOf(row)!.Transfer.Amount.Minor))) is not null;
-
-    private long? FindManualPayment(Transfer row) => FailureOf(row) is { } failure && failure.Transfer.From == row.From
-        && Ledger.Collections.FindHistory(row.From, row.To) is { } history
-            ? history.FindExactPayment(failure, row.Amount, Ledger)
-                ?? history.FindExactPayment(failure, failure.Transfer.Amount, Ledger)
-                ?? history.FindPaymentWithMemo(failure, row, Ledger, KeyForms.OfMemo)
-                ?? history.FindPaymentWithMemo(failure, failure.Transfer, Ledger, KeyForms.OfMemo)
+    private long? FindManualPayment(Transfer row) =>
+        FailureOf(row) is { } failure && Ledger.Collections.FindHistory(row.From, row.To) is { } history
+            ? history.FindExactPayment(failure, Ledger) ?? history.FindPaymentWithMemo(failure, Ledger, KeyForms.OfMemo)
             : null;
 
     private SentSince SentSinceFailure(Transfer row)

@@ -85,7 +85,9 @@ public sealed class EntryQueries(IClientSession session, AccountQueries accounts
     {
         if (block.Movement is var (transfer, outcome))
         {
-            return TransferHistory.Concerns(account, transfer, outcome)
+            bool endsClaim = transfer.Terms is Setting.EndClaim && outcome == Outcome.Success
+                && block.AffectedAccounts.Contains(account);
+            return endsClaim || TransferHistory.Concerns(account, transfer, outcome)
                 ? AccountEntry.Of(transfer, account, id => parties.ElementAtOrDefault(id - 1)) with
                 {
                     Reason = outcome.Reason(),

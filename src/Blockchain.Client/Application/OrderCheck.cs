@@ -21,6 +21,10 @@ internal sealed record OrderCheck(Transfer Transfer)
     /// and the history file.</summary>
     public bool IsNew => this is { Key.State: KeyState.New, Rejection: null } or { HasInvalidPayee: true };
 
+    /// <summary>How this collection's claim has been ended, or is about to be; null if it has not.</summary>
+    public Setting.EndClaim? Ending => Key is { State: KeyState.Conflict, First: { Terms: Setting.EndClaim end } first }
+        && Transfer.Terms is TransferTerms.Collection && FailedCollection.IsMeant(Transfer, first) ? end : null;
+
     public string? Warning { get; init; }
 
     /// <summary>Whether <see cref="Warning"/> says that it may have been paid by hand.</summary>
@@ -106,6 +110,11 @@ internal sealed record OrderCheck(Transfer Transfer)
     private static Rejection Conflict(Transfer order, KeyUse use, LedgerState ledger)
     {
         (Transfer first, string key) = (use.First!, order.PaymentKey);
+        if (DescribeClaim(first, ledger) is { } claim)
+        {
+            return new Rejection(RejectionCode.KeyConflict, $"the idempotency key {key} belongs to {claim}");
+        }
+
         string described = KeyLookalikes.Describe(first, ledger);
         return new Rejection(
             RejectionCode.KeyConflict,
@@ -114,5 +123,19 @@ internal sealed record OrderCheck(Transfer Transfer)
                     + $"\"{first.Memo}\" was recorded. Use that memo, or a new key to pay again."
                 : $"the idempotency key {key} belongs to another transfer ({described}). Another key would pay "
                     + "this one as well.");
+    }
+
+    private static string? DescribeClaim(Transfer first, LedgerState ledger)
+    {
+        string memo = first.Memo is "" ? "" : $" for \"{Wording.Plain(first.Memo)}\"";
+        return first.Terms switch
+        {
+            Setting.EndClaim end => $"{end.Amount} from {ledger.Find(end.Payer)!.Name}{memo}, which was "
+                + $"{(end.IsPaid ? "marked as paid" : "forgiven")}. Only a new key would collect it.",
+            TransferTerms.Collection when ledger.Collections.FindFailure(first.To, first.PaymentKey) is not null =>
+                $"the unpaid {first.Amount} from {ledger.Find(first.From)!.Name}{memo}. Anything else needs a new "
+                    + "key. If it replaces that collection, forgive that one first.",
+            _ => null,
+        };
     }
 }

@@ -6,7 +6,7 @@ using Blockchain.Infrastructure.Http;
 
 namespace Blockchain.Client.Application;
 
-/// <summary>Lists, retries and forgives unpaid collections.</summary>
+/// <summary>Lists and retries unpaid collections.</summary>
 public sealed class OwedOperations(IClientSession session)
 {
     private long _seen;
@@ -35,29 +35,27 @@ public sealed class OwedOperations(IClientSession session)
 
     public async Task DismissAsync() => Decisions.Dismiss(await session.ReadAsync(process => process.Ledger.Count));
 
-    /// <returns>Null once the decision is on disk.</returns>
-    public async Task<Rejection?> ForgiveAsync(string key)
+    /// <summary>Submits the decisions that release 0.11.0 has kept in the client's folder only.</summary>
+    /// <returns>Whether the chain has them all.</returns>
+    public async Task<bool> CarryOverAsync(CopyGuard copy)
     {
-        using IDisposable held = await IdempotencyResolver.Of(session).Locks.AcquireAsync([key]);
-        (string? payer, bool isPending) = await session.ReadAsync(process => (
-            process.Ledger.Find(process.Ledger.Collections.FindFailure(process.Id, key)?.Transfer.From ?? 0)?.Name,
-            process.Pending.Any(each => each.PaymentKey == key)));
-        if (payer is null)
+        if (session.Owed is not { HasForgiven: true } || await session.ReadAsync(FindUnrecorded) is not [_, ..] open)
         {
-            return NotOwed(key);
+            return true;
         }
 
-        if (isPending)
-        {
-            return new Rejection(RejectionCode.TooLate, $"{key} is being collected. Cancel that transfer first.");
-        }
-
-        Decisions.Forgive(payer, key);
-        return null;
+        await copy.AwaitFormatAsync(Block.ClaimFormat);
+        using IDisposable held =
+            await IdempotencyResolver.Of(session).Locks.AcquireAsync(open.Select(claim => claim.PaymentKey));
+        Transfer[] unsent = await session.ReadAsync(process => FindUnrecorded(process)
+            .ExceptBy(process.Pending.Concat(process.Held).Select(each => each.PaymentKey), each => each.PaymentKey)
+            .Where(_ => process.Ledger.Format >= Block.ClaimFormat).ToArray());
+        await Task.WhenAll(unsent.Select(claim => session.SubmitAsync(ClaimOrder.End.Of(claim, isPaid: false))));
+        return false;
     }
 
     /// <summary>The list that retries what is owed.</summary>
-    /// <param name="key">One collection, which is made even if it is held or forgiven; null for all.</param>
+    /// <param name="key">One collection, which is made even if it is held; null for all.</param>
     /// <returns>Null if no collection has that key.</returns>
     public async Task<BatchOrder?> PlanRetryAsync(string? key, bool dryRun, bool isStrict)
     {
@@ -98,6 +96,17 @@ public sealed class OwedOperations(IClientSession session)
             .Where(each => FindLowAllowance(each, process.Ledger)?.Block >= firstBlock)
             .Select(each => process.Ledger.Find(each.Payer)!).Where(payer => !payer.IsClosed);
 
+    private Transfer[] FindUnrecorded(ClientProcess process) => process.Ledger.Find(process.Id) is { IsClosed: false }
+        ?
+        [
+            .. from history in process.Ledger.Collections.Histories
+               where history.Collector == process.Id
+               from claim in history.Failures
+               where Decisions.IsForgiven(process.Ledger.Find(history.Payer)!.Name, claim.Transfer.PaymentKey)
+               select claim.Transfer,
+        ]
+        : [];
+
     private Transfer[] FindRows(ClientProcess process, string? key)
     {
         CollectionIndex index = process.Ledger.Collections;
@@ -107,7 +116,7 @@ public sealed class OwedOperations(IClientSession session)
             return [.. Describe(process).Owed.Select(row => index.FindFailure(own, row.Key)!.Transfer)];
         }
 
-        Transfer? found = index.FindFailure(process.Id, key)?.Transfer ?? process.Ledger.FindPaid(process.Id, key);
+        Transfer? found = index.FindClaim(process.Id, key)?.Transfer ?? process.Ledger.FindPaid(process.Id, key);
         return found is { Terms: TransferTerms.Collection } ? [found] : [];
     }
 

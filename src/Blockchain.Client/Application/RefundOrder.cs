@@ -45,10 +45,11 @@ internal sealed record RefundOrder(string Original, string? Amount) : Order
 
     private Resolution Resolve(TransferId id, long index, ClientProcess process, IdempotencyResolver keys)
     {
+        string what = IndexOf(Original) is null ? "this transfer" : $"block {index}";
         if (process.Ledger.FindReversible(id) is not { } original || original.Payee != process.Id)
         {
             return Rejection.Refused(
-                $"block {index} cannot be refunded: it must be a deposit or a successful transfer to this account, "
+                $"{what} cannot be refunded: it must be a deposit or a successful transfer to this account, "
                     + "and not a refund.");
         }
 
@@ -59,8 +60,8 @@ internal sealed record RefundOrder(string Original, string? Amount) : Order
         if (first is null && (original.Remaining == Money.Zero || amount.Minor > original.Remaining.Minor))
         {
             return Rejection.Refused(original.Remaining == Money.Zero
-                ? $"block {index} is already fully refunded."
-                : $"at most {original.Remaining} of block {index} can still be refunded.");
+                ? $"{what} is already fully refunded."
+                : $"at most {original.Remaining} of {what} can still be refunded.");
         }
 
         return ToTransfer($"{original.Payer}", amount, original.Payer == Core.Limits.Bank

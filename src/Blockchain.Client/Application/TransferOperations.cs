@@ -18,11 +18,11 @@ public sealed class TransferOperations(
     public async Task<TransferResult> PreviewAsync(TransferOrder order, bool isListRow = false)
     {
         OrderCheck check = await CheckAsync(order, isListRow);
-        return await KnownResultAsync(check) ?? await RefuseIfSuspendedAsync(check.Transfer) ?? await session.ReadAsync(
-            process => new TransferResult.Preview(check.Transfer, process.Ledger.Decide(check.Transfer))
-            {
-                Warnings = Warnings(check),
-            });
+        return await KnownResultAsync(check) ?? await session.ReadAsync(process => new TransferResult.Preview(
+            check.Transfer, process.Ledger.Decide(check.Transfer, process.HasSuspendedPayer(check.Transfer)))
+        {
+            Warnings = Warnings(check),
+        });
     }
 
     /// <summary>Pays an order. A retry under the same key gets the result of the first attempt.</summary>
@@ -71,11 +71,10 @@ public sealed class TransferOperations(
             : await KnownResultAsync(check);
     }
 
-    /// <summary>What has become of a transfer that was accepted. One that has disappeared was cancelled, or refused
-    /// because its payer is suspended.</summary>
+    /// <summary>What has become of a transfer that was accepted. One that has disappeared was cancelled.</summary>
     public async Task<TransferResult> StateOfAsync(Transfer transfer) => await FindAsync(transfer.Id) switch
     {
-        null => await RefuseIfSuspendedAsync(transfer) ?? new TransferResult.Cancelled(transfer),
+        null => new TransferResult.Cancelled(transfer),
         TransferResult.Held { Stored: var held } =>
             new TransferResult.Rejected(held.Rejection) { MayBeSent = held.State != HoldState.OtherHistory },
         var found => found,
@@ -180,8 +179,8 @@ public sealed class TransferOperations(
 
         await copy.RefreshAsync();
         return await FindIdAsync(key) is { } id
-            && await FindAsync(id) is TransferResult.Recorded { Effect: WriteOutcome.Applied } paid
-            ? [$"an earlier transfer with this key was paid in block {paid.Index}, and stays paid."]
+            && await FindAsync(id) is TransferResult.Recorded { Effect: WriteOutcome.Applied }
+            ? ["the same order was already paid earlier, and stays paid."]
             : [];
     }
 
@@ -214,11 +213,6 @@ public sealed class TransferOperations(
         ? new TransferResult.Rejected(CollectionCheck.Held(withdrawn.Transfer, withdrawn.Cause))
         : default(TransferResult);
 
-    private async Task<TransferResult?> RefuseIfSuspendedAsync(Transfer transfer) =>
-        transfer.Terms is TransferTerms.Collection && await session.ReadAsync(own => own.HasSuspendedPayer(transfer))
-            ? new TransferResult.Rejected(Rejection.Of(SubmitFault.PayerSuspended))
-            : null;
-
     /// <returns>No result if the check has found a rejection or an earlier attempt.</returns>
     private async Task<(OrderCheck Check, TransferResult? Result)> CheckAndSubmitAsync(TransferOrder order)
     {
@@ -247,7 +241,7 @@ public sealed class TransferOperations(
         KeyLookalikes lookalikes = order.IsStrict && !isListRow ? KeyLookalikes.Typed : new(Confirmed: true);
         OrderCheck check = OrderCheck.Of(order, process, keys, lookalikes);
         check = order.IsCommand ? UnreportedTwins.Review(check, order.IsStrict, process, session) : check;
-        return CollectionCheck.Concerns(check, process)
+        return CollectionCheck.Concerns(check)
             ? new CollectionCheck(process, session.Owed, keys).Review(check, order.IsStrict, isListRow)
             : check;
     }
@@ -294,7 +288,7 @@ public sealed class TransferOperations(
         }
 
         ClientEvent.Settled settled = await submitted.Settled;
-        if (settled.Block.Outcome is Outcome.AlreadyPaid or Outcome.PaymentKeyUsed
+        if (settled.Block.Outcome is Outcome.AlreadyPaid or Outcome.PaymentKeyUsed or Outcome.NotOwed
             && await KnownResultAsync(await CheckAsync(order)) is { } winner)
         {
             // The key was paid in a block that this client had not fetched yet.

@@ -5,8 +5,8 @@ using Blockchain.Infrastructure.Files;
 
 namespace Blockchain.Client.Files;
 
-/// <summary>The owner's decisions about unpaid collections. They are not in the chain, so backups include this file.
-/// </summary>
+/// <summary>Which notices about unpaid collections the owner has dismissed. It also has the collections that were
+/// forgiven before the chain recorded that, which a client submits when it can.</summary>
 public sealed class OwedFile
 {
     public const string Name = "owed.json";
@@ -28,10 +28,9 @@ public sealed class OwedFile
     /// <summary>Notices about blocks before this index are no longer shown.</summary>
     public long DismissedBefore => _stored.DismissedBefore;
 
-    public bool IsForgiven(string payer, string key) => _stored.Forgiven.Contains(new Row(payer, key));
+    public bool HasForgiven => !_stored.Forgiven.IsEmpty;
 
-    public void Forgive(string payer, string key) =>
-        Update(stored => stored with { Forgiven = stored.Forgiven.Add(new Row(payer, key)) });
+    public bool IsForgiven(string payer, string key) => _stored.Forgiven.Contains(new Row(payer, key));
 
     public void Dismiss(long before) => Update(stored => stored with { DismissedBefore = before });
 

@@ -290,6 +290,7 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
                 + (block.Batch is null ? string.Empty : $"batch={block.Batch} ")
                 + (block.Collection ? "collection=true " : string.Empty)
                 + (block.CorrectionOf is null ? string.Empty : $"correction_of={block.CorrectionOf} ")
+                + (block.PaysClaim is null ? string.Empty : $"pays_claim='{Wording.Plain(block.PaysClaim)}' ")
                 + (block.Setting is null ? string.Empty : Fields(block.Setting))
                 + $"txid={block.Txid}",
         };

@@ -57,7 +57,7 @@ public readonly record struct ReadResult(Command? Command, ParseFault? Fault)
     public bool IsStrayText { get; init; }
 
     /// <summary>Whether it is an order or its dry run. A malformed command may have been meant as one.</summary>
-    public bool MayBeOrder => Command is null or PlaceOrder or PayList or CollectOwed or SendHeld;
+    public bool MayBeOrder => Command is null or PlaceOrder or PayList or CollectOwed or EndOwed or SendHeld;
 
     /// <summary>A command.</summary>
     public static implicit operator ReadResult(Command command) => new(command, null);

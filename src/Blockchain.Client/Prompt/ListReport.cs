@@ -39,7 +39,7 @@ internal static class ListReport
         bool failed = items.Any(item => item.Reason is not null);
         IEnumerable<string> owing = plan.Owing
             .Select(owed => $"{wording.Account(owed.Key)} still owes {BatchPlan.Total(owed)}: "
-                + string.Join("; ", owed.Select(item => OwedText.Explain(item.Reason!)).Distinct()));
+                + string.Join("; ", owed.Select(item => OwedText.Explain(BatchPlan.CauseOf(item))).Distinct()));
         BatchItem[] held = [.. items.Where(item => item.Status == BatchStatus.Held)];
         string[] below =
         [

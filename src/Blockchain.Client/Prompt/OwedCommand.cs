@@ -5,13 +5,22 @@ using Blockchain.Infrastructure.Text;
 
 namespace Blockchain.Client.Prompt;
 
-/// <summary>Shows unpaid collections, forgives the one with a key, or dismisses the notices about them.</summary>
-internal sealed record ShowOwed(string? Forgive = null, bool Dismiss = false) : Command
+/// <summary>Shows unpaid collections, or dismisses the notices about them.</summary>
+internal sealed record ShowOwed(bool Dismiss = false) : Command
 {
     public override Requirement Requirement => Requirement.Read;
 
     internal override Task<Reply> RunAsync(CommandContext context) =>
         new OwedCommand(context.Op, context.Notice, context.Listed).RunAsync(this);
+}
+
+/// <summary>Forgives an unpaid collection, or marks it as paid.</summary>
+public sealed record EndOwed(ClaimOrder.End Order) : Command
+{
+    public override Requirement Requirement => Order.Requirement;
+
+    internal override Task<Reply> RunAsync(CommandContext context) =>
+        new OwedCommand(context.Op, context.Notice, context.Listed).RunAsync(this, context.Cancellation);
 }
 
 /// <summary>Retries the unpaid collection with a key, or with null all of them.</summary>
@@ -30,11 +39,12 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
     public const string Option = "--owed";
 
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
-        "owed", [], "[forgive KEY|dismiss]", "show what could not be collected", new OptionSet([]), Read,
+        "owed", [], "[forgive|paid KEY|pay NAME KEY|dismiss]", "show what could not be collected",
+        new OptionSet([], [.. AnswerOptions.Names, "--dry-run"]), Read,
         "'collect --owed' retries your failed collections, but holds those whose payer has sent you money since. "
-            + "'collect --owed KEY' collects one anyway, and "
-            + "'owed forgive KEY' drops it. 'owed dismiss' ends the current notices about collections from your own "
-            + "account.");
+            + "'collect --owed KEY' collects one anyway. 'owed paid KEY' ends one that was paid in another way, and "
+            + "'owed forgive KEY' gives it up; the ledger records both, for good. 'owed pay NAME KEY' pays what NAME "
+            + "could not collect from you, and 'owed dismiss' ends the current notices about that.");
 
     public static bool IsRetry(CommandWords words) =>
         words.Words.TakeWhile(word => word.StartsWith("--", StringComparison.Ordinal))
@@ -65,13 +75,6 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
 
     public async Task<Reply> RunAsync(ShowOwed command)
     {
-        if (command.Forgive is { } key)
-        {
-            return await op.Owed.ForgiveAsync(key) is { } rejection
-                ? Replies.Of(rejection)
-                : await DoneAsync($"{key} is forgiven. Only this client knows that, so take a new backup of it.");
-        }
-
         if (command.Dismiss)
         {
             await op.Owed.DismissAsync();
@@ -79,6 +82,14 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
         }
 
         return await DoneAsync(null);
+    }
+
+    public async Task<Reply> RunAsync(EndOwed command, CancellationToken cancellation)
+    {
+        Reply reply = await new TransferCommand(op, notice, null)
+            .RunAsync(new PlaceOrder(command.Order, DryRun: false), cancellation);
+        string done = $"{command.Order.Row} is {(command.Order.IsPaid ? "marked as paid" : "forgiven")}";
+        return reply.Exit != ExitCode.Done ? reply : await DoneAsync(done) with { Outcomes = reply.Outcomes };
     }
 
     public async Task<Reply> RunAsync(CollectOwed command, CancellationToken cancellation)
@@ -138,12 +149,21 @@ internal sealed class OwedCommand(Operation op, Action<string>? notice, Action<H
         return (given.Fault, given.Values.ElementAtOrDefault(0).Text?.ToLowerInvariant(), given.Values) switch
         {
             ({ } fault, _, _) => fault,
+            (_, "pay", [_, var name, var key]) => Checked(
+                new ClaimOrder.Pay(name.Text, key.Text),
+                order => new PlaceOrder(order, given.Has("--dry-run")) { Given = AnswerOptions.Of(given) }),
+            _ when Spec.Options.Flags.FirstOrDefault(given.Has) is { } option =>
+                new ParseFault($"owed: only 'owed pay NAME KEY' takes {option}."),
             (_, _, []) => new ShowOwed(),
             (_, "dismiss", [_]) => new ShowOwed(Dismiss: true),
-            (_, "forgive", [_, var key]) => new ShowOwed(key.Text),
+            (_, ("forgive" or "paid") and var word, [_, var key]) =>
+                Checked(new ClaimOrder.End(key.Text, IsPaid: word == "paid"), order => new EndOwed(order)),
             _ => new ParseFault($"owed: wrong arguments. Usage: {Spec.Usage}"),
         };
     }
+
+    private static ReadResult Checked<T>(T order, Func<T, Command> command)
+        where T : Order => order.Invalid is { } invalid ? new ParseFault(invalid.Message) : command(order);
 
     private async Task<Reply> DoneAsync(string? line)
     {

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Infrastructure.Http;
@@ -12,7 +11,7 @@ public static class OwedText
     public const string Nothing = "nothing is owed to this account";
 
     public const string HoldAdvice =
-        "If a held row was paid by hand, run 'owed forgive KEY', and collect any rest under a new key. If none of it "
+        "If a held row was paid by hand, run 'owed paid KEY', and collect any rest under a new key. If none of it "
             + "was, run 'collect --owed KEY'.";
 
     private const int MaxNotices = 3;
@@ -22,6 +21,7 @@ public static class OwedText
         [Outcome.AllowanceExceeded.Reason()!] = "the allowance is missing or too small",
         [Outcome.InsufficientFunds.Reason()!] = "not enough money in the account",
         [Outcome.AccountClosed.Reason()!] = "the account is closed",
+        [Outcome.PayerSuspended.Reason()!] = "the account is suspended",
     };
 
     public static string Explain(string reason) => Reasons.GetValueOrDefault(reason, reason);
@@ -50,9 +50,8 @@ public static class OwedText
             table.Add($"{row.Block}", row.Payer, row.Amount, Wording.Plain(row.Key), why, Wording.Plain(row.Memo));
         }
 
-        decimal total = rows.Sum(row => decimal.Parse(row.Amount, CultureInfo.InvariantCulture));
-        IEnumerable<string> lines = table.Lines().Append(
-            FormattableString.Invariant($"{total:0.00} was not collected. 'collect --owed' tries again."));
+        IEnumerable<string> lines =
+            table.Lines().Append($"{OwedRow.Total(rows)} was not collected. 'collect --owed' tries again.");
         return rows.Any(row => row.Sent is not null) ? lines.Append(HoldAdvice) : lines;
     }
 
@@ -62,7 +61,7 @@ public static class OwedText
         {
             string memo = claim.Memo.Length == 0 ? string.Empty : $" for \"{Wording.Plain(claim.Memo)}\"";
             yield return $"{claim.Collector} could not collect {claim.Amount}{memo}: {Explain(claim.Reason)}"
-                + $" (block {claim.Block})"
+                + $" (block {claim.Block}, key {Wording.Plain(claim.Key)})"
                 + (claim.Sent is null ? null : $"; you have sent {claim.Sent} since")
                 + (claim.SentIn is null ? null : $", so it is held for {claim.Collector} to decide");
         }
@@ -74,8 +73,8 @@ public static class OwedText
 
         if (answer.Claims.Length > 0)
         {
-            yield return "That is the collector's claim, not a debt in the ledger. It may be collected later, or "
-                + "be settled already, so ask the collector before you pay it yourself.";
+            yield return "Any account can make such a claim. If you agree with it, 'owed pay NAME KEY' pays it, and it "
+                + "can then no longer be collected.";
         }
 
         foreach (LowAllowance low in answer.LowAllowances)

@@ -91,6 +91,7 @@ public static class Replies
         TransferTerms.Correction when transfer.Signer != transfer.From => "approve",
         TransferTerms.Refund or TransferTerms.Correction => "refund",
         TransferTerms.Collection => "collect",
+        TransferTerms.ClaimPayment or Setting.EndClaim => "owed",
         Setting.Approval => "approve",
         Setting => transfer.Operation.ToLowerInvariant().Replace('_', '-'),
         _ => "transfer",

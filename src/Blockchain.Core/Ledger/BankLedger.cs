@@ -41,6 +41,9 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
     /// replay never depends on it.</summary>
     internal Func<SignedRequest, Refusal?>? Veto { get; init; }
 
+    /// <summary>Whether a transfer collects from an account that the operator has suspended.</summary>
+    internal Predicate<Transfer>? HasSuspendedPayer { get; init; }
+
     /// <summary>Moves the ledger to at least this format with the next view.</summary>
     public void Upgrade(byte format) => _format = Math.Max(_format, format);
 
@@ -118,7 +121,8 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
         foreach (ImportedAccount import in imports)
         {
             Add(new ImportBlock(
-                state.Epoch, new BlockKey(token, blocks.Count), unixMs, import.Terms, import.Signature));
+                state.Epoch, new BlockKey(token, blocks.Count), unixMs, import.Terms, import.Signature)
+            { Format = Math.Max(NextFormat, Block.MandateFormat) });
         }
 
         Add(new Block.View(state.Epoch + 1, new BlockKey(token, blocks.Count), unixMs, members, bankKey)
@@ -172,7 +176,7 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
     private ApplyResult.Applied Append(SignedRequest request)
     {
         long firstIndex = state.Count;
-        Outcome[] outcomes = Evaluator.Evaluate(request.Transfers, state);
+        IReadOnlyList<Outcome> outcomes = state.Preview(request.Transfers, HasSuspendedPayer);
         long? bookedMs = state.Format >= Block.BookkeepingFormat ? BookingTime(UnixMs) : null;
         Block[] blocks = Block.Payment.OfRequest(
             request.Epoch, request.Token, request.Transfers, outcomes, request.Signature, bookedMs, state.Format);

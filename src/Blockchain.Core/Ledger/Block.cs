@@ -21,8 +21,11 @@ public abstract class Block
     /// <summary>The format with <see cref="Mandate"/>s, collections, corrections, recovery and import.</summary>
     public const byte MandateFormat = 4;
 
+    /// <summary>The format in which a claim ends only as paid or forgiven.</summary>
+    public const byte ClaimFormat = 5;
+
     /// <summary>The format of a new ledger, and the one that a bank moves a stored ledger to.</summary>
-    public const byte NewestFormat = MandateFormat;
+    public const byte NewestFormat = ClaimFormat;
 
     private byte[]? _canonical;
     private byte _format = FormatVersion;
@@ -413,7 +416,8 @@ public abstract class Block
         /// <summary>The first format, from 2, that has the terms of a transfer and this outcome.</summary>
         public static byte FormatOf(Transfer transfer, Outcome outcome) => Math.Max(
             transfer.Terms?.Format ?? FormatVersion,
-            outcome > Outcome.RefundExceeded ? MandateFormat
+            outcome > Outcome.InvalidSetting ? ClaimFormat
+                : outcome > Outcome.RefundExceeded ? MandateFormat
                 : outcome > Outcome.PaymentKeyUsed ? BookkeepingFormat
                 : FormatVersion);
 

@@ -6,11 +6,13 @@ public static class CallKey
 {
     // The Payments package stands alone, and has its own copy.
     private const string Prefix = "call:";
+    private const int Digits = 32;
 
     public static string Of(Guid random) => $"{Prefix}{random:N}";
 
-    /// <summary>Whether an order has no key that its caller chose.</summary>
+    /// <summary>Whether an order has no key that its caller chose. The ledger's rules for claims use this.
+    /// </summary>
     public static bool IsUnnamed(string? key) => string.IsNullOrEmpty(key)
-        || (key.StartsWith(Prefix, StringComparison.Ordinal)
-            && Guid.TryParseExact(key.AsSpan(Prefix.Length), "N", out _));
+        || (key.Length == Prefix.Length + Digits && key.StartsWith(Prefix, StringComparison.Ordinal)
+            && key.Skip(Prefix.Length).All(char.IsAsciiHexDigit));
 }

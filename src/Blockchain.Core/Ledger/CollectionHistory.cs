@@ -8,39 +8,55 @@ public sealed class CollectionHistory(int payer, int collector)
     private readonly SortedDictionary<long, FailedCollection> _failures = [];
     private readonly List<(TransferId Id, long Index, string Memo)> _transfers = [];
 
+    // Each claim as it was while open, with the block that ended it.
+    private readonly List<(FailedCollection Claim, long Index, long BookedMs)> _ended = [];
+
     public int Payer => payer;
 
     public int Collector => collector;
 
     public IEnumerable<FailedCollection> Failures => _failures.Values;
 
+    /// <summary>The collections that have ever failed, whatever has become of them.</summary>
+    public IEnumerable<Transfer> Claimed =>
+        Failures.Concat(_ended.Select(each => each.Claim)).Select(claim => claim.Transfer);
+
     /// <summary>The latest collection that succeeded; the default for none.</summary>
     public (Money Amount, long Index) LastCollected { get; set; }
 
+    /// <summary>How many claims the payer has paid. A refund can reopen one, so later transfers still matter.</summary>
+    internal int PaidCount { get; set; }
+
     public void SetFailure(FailedCollection failure) => _failures[failure.Index] = failure;
 
-    public void RemoveFailure(FailedCollection failure)
+    public void RemoveFailure(FailedCollection failure, long index, long bookedMs)
     {
+        _ended.Add((failure, index, bookedMs));
         _failures.Remove(failure.Index);
-        if (_failures.Count == 0)
+        if (_failures.Count + PaidCount == 0)
         {
             _transfers.Clear();
         }
     }
 
+    /// <inheritdoc cref="CollectionIndex.FindOpenAt"/>
+    public IEnumerable<FailedCollection> FindOpenAt(long untilMs, long count) => _ended
+        .Where(each => each.BookedMs >= untilMs || each.Index >= count).Select(each => each.Claim).Concat(Failures)
+        .Where(claim => claim.SinceMs < untilMs && claim.Index < count).DistinctBy(claim => claim.Index);
+
     public void AddTransfer(Transfer transfer, long index)
     {
-        if (_failures.Count > 0)
+        if (_failures.Count + PaidCount > 0)
         {
             _transfers.Add((transfer.Id, index, transfer.Memo));
         }
     }
 
-    /// <summary>The block in which one transfer since a failure, or all up to it, came to exactly an amount, less
+    /// <summary>The block in which one transfer since a failure, or all up to it, came to exactly its amount, less
     /// refunds; null for none.</summary>
-    public long? FindExactPayment(FailedCollection failure, Money amount, LedgerState ledger)
+    public long? FindExactPayment(FailedCollection failure, LedgerState ledger)
     {
-        decimal total = 0;
+        (Money amount, decimal total) = (failure.Transfer.Amount, 0);
         foreach ((TransferId id, long index, _) in _transfers.Where(each => each.Index > failure.Index))
         {
             long kept = ledger.FindRefundable(id)?.Remaining.Minor ?? 0;
@@ -54,16 +70,15 @@ public sealed class CollectionHistory(int payer, int collector)
         return null;
     }
 
-    /// <summary>The block of a transfer since a failure that covers a collection, less refunds, and has the same memo;
+    /// <summary>The block of a transfer since a failure that covers it, less refunds, and has the same memo;
     /// null for none, and for a collection without a memo.</summary>
     /// <param name="normalize">Gives equal text for memos that count as the same.</param>
-    public long? FindPaymentWithMemo(
-        FailedCollection failure, Transfer collection, LedgerState ledger, Func<string, string> normalize)
+    public long? FindPaymentWithMemo(FailedCollection failure, LedgerState ledger, Func<string, string> normalize)
     {
-        string memo = normalize(collection.Memo);
+        string memo = normalize(failure.Transfer.Memo);
         return _transfers
             .Where(each => each.Index > failure.Index && memo.Length > 0 && normalize(each.Memo) == memo
-                && ledger.FindRefundable(each.Id)?.Remaining.Minor >= collection.Amount.Minor)
+                && ledger.FindRefundable(each.Id)?.Remaining.Minor >= failure.Transfer.Amount.Minor)
             .Select(each => (long?)each.Index).FirstOrDefault();
     }
 
@@ -93,17 +108,19 @@ public sealed class CollectionHistory(int payer, int collector)
         snapshot.Value(payer);
         snapshot.Value(collector);
         snapshot.Value(LastCollected);
+        snapshot.Value(PaidCount);
         snapshot.Each(_transfers, transfer =>
         {
             snapshot.Value(transfer.Id);
             snapshot.Value(transfer.Index);
             snapshot.Text(transfer.Memo);
         });
-        snapshot.Each(_failures.Values, failure =>
+        snapshot.Each(_failures.Values, failure => failure.Save(snapshot));
+        snapshot.Each(_ended, each =>
         {
-            snapshot.Encoded(failure.Transfer.Write);
-            snapshot.Value(failure.Outcome);
-            snapshot.Value(failure.Index);
+            each.Claim.Save(snapshot);
+            snapshot.Value(each.Index);
+            snapshot.Value(each.BookedMs);
         });
     }
 
@@ -112,11 +129,13 @@ public sealed class CollectionHistory(int payer, int collector)
         CollectionHistory history = new(snapshot.Value<int>(), snapshot.Value<int>())
         {
             LastCollected = snapshot.Value<(Money, long)>(),
+            PaidCount = snapshot.Value<int>(),
         };
         snapshot.Each(() =>
             history._transfers.Add((snapshot.Value<TransferId>(), snapshot.Value<long>(), snapshot.Text())));
-        snapshot.Each(() => history.SetFailure(
-            new FailedCollection(snapshot.Encoded(Transfer.Read), snapshot.Value<Outcome>(), snapshot.Value<long>())));
+        snapshot.Each(() => history.SetFailure(FailedCollection.Load(snapshot)));
+        snapshot.Each(() =>
+            history._ended.Add((FailedCollection.Load(snapshot), snapshot.Value<long>(), snapshot.Value<long>())));
         return history;
     }
 }

@@ -2,40 +2,48 @@ using Blockchain.Core.Bytes;
 
 namespace Blockchain.Core.Ledger;
 
-/// <summary>An aborted collection whose idempotency key has not succeeded since.</summary>
-/// <param name="Transfer">The latest attempt.</param>
-/// <param name="Index">The block of the first attempt against this payer.</param>
-public sealed record FailedCollection(Transfer Transfer, Outcome Outcome, long Index);
-
-/// <summary>What each collector has collected and failed to collect. No rule of the ledger depends on it.</summary>
+/// <summary>What each collector has collected, and its claims (FORMAT.md, "Format 5").</summary>
 public sealed class CollectionIndex
 {
-    private readonly Dictionary<(int Collector, string Key), FailedCollection> _failed = [];
+    private readonly Dictionary<(int Collector, string Key), FailedCollection> _claims = [];
     private readonly Dictionary<(int Payer, int Collector), CollectionHistory> _histories = [];
+
+    // The claims that their payers have paid, by the ID of that payment.
+    private readonly Dictionary<TransferId, FailedCollection> _paid = [];
 
     public IEnumerable<CollectionHistory> Histories => _histories.Values;
 
     /// <summary>The last block that has a collection; 0 for none.</summary>
     public long LastIndex { get; private set; }
 
-    public FailedCollection? FindFailure(int collector, string key) => _failed.GetValueOrDefault((collector, key));
+    /// <summary>A claim that is open, or that its payer has paid.</summary>
+    public FailedCollection? FindClaim(int collector, string key) => _claims.GetValueOrDefault((collector, key));
+
+    /// <summary>An open claim.</summary>
+    public FailedCollection? FindFailure(int collector, string key) =>
+        FindClaim(collector, key) is { Payment: null } open ? open : null;
 
     public CollectionHistory? FindHistory(int payer, int collector) => _histories.GetValueOrDefault((payer, collector));
 
-    public void Add(Transfer transfer, Outcome outcome, long index)
+    /// <summary>The claims that were open just before a booking time, in the first blocks of the ledger.</summary>
+    public IEnumerable<FailedCollection> FindOpenAt(long untilMs, long count) =>
+        Histories.SelectMany(history => history.FindOpenAt(untilMs, count)).OrderBy(claim => claim.Index);
+
+    /// <summary>Takes the block that the ledger is appending, once its refund has been applied.</summary>
+    internal void Add(Transfer transfer, Outcome outcome, LedgerState ledger)
     {
-        if (outcome == Outcome.Success && _failed.Count > 0)
+        if (outcome == Outcome.Success && _claims.Count > 0)
         {
-            RemoveFailure(transfer);
-            if (transfer.Terms is null or TransferTerms.Atomic)
-            {
-                FindHistory(transfer.From, transfer.To)?.AddTransfer(transfer, index);
-            }
+            AddSuccess(transfer, ledger);
         }
 
-        if (transfer.Terms is TransferTerms.Collection)
+        if (FailedCollection.IsMadeBy(transfer, outcome))
         {
-            AddCollection(transfer, outcome, index);
+            AddFailure(new FailedCollection(transfer, outcome, ledger.Count, ledger.Bookings.LatestMs), ledger);
+        }
+        else if (outcome == Outcome.Success && transfer.Terms is TransferTerms.Collection)
+        {
+            HistoryOf(transfer).LastCollected = (transfer.Amount, LastIndex = ledger.Count);
         }
     }
 
@@ -43,6 +51,7 @@ public sealed class CollectionIndex
     {
         snapshot.Value(LastIndex);
         snapshot.Each(_histories.Values, history => history.Save(snapshot));
+        snapshot.Each(_paid.Values, claim => claim.Save(snapshot));
     }
 
     public void Load(SnapshotReader snapshot)
@@ -54,46 +63,66 @@ public sealed class CollectionIndex
             _histories.Add((history.Payer, history.Collector), history);
             foreach (FailedCollection failure in history.Failures)
             {
-                _failed.Add((history.Collector, failure.Transfer.PaymentKey), failure);
+                _claims.Add(KeyOf(failure), failure);
             }
         });
+        snapshot.Each(() => SetPaid(FailedCollection.Load(snapshot)));
     }
 
-    private void AddCollection(Transfer collection, Outcome outcome, long index)
+    private static (int, string) KeyOf(FailedCollection claim) => (claim.Transfer.To, claim.Transfer.PaymentKey);
+
+    private void AddSuccess(Transfer transfer, LedgerState ledger)
     {
-        bool isUnpaid = !CallKey.IsUnnamed(collection.PaymentKey)
-            && outcome is Outcome.AllowanceExceeded or Outcome.InsufficientFunds or Outcome.AccountClosed;
-        if (outcome != Outcome.Success && !isUnpaid)
+        End(FindFailure(transfer.Signer, transfer.PaymentKey), ledger);
+        switch (transfer.Terms)
         {
-            return;
+            case null or TransferTerms.Atomic:
+                FindHistory(transfer.From, transfer.To)?.AddTransfer(transfer, ledger.Count);
+                break;
+            case TransferTerms.ClaimPayment { Claim: var key } when FindFailure(transfer.To, key) is { } claim:
+                HistoryOf(transfer).PaidCount++;
+                End(claim, ledger);
+                SetPaid(claim with { Payment = transfer });
+                break;
+            case TransferTerms.Refund { Original: var id }
+                when ledger.FindRefundable(id)?.Remaining == Money.Zero && _paid.Remove(id, out FailedCollection? paid):
+                HistoryOf(paid.Transfer).PaidCount--;
+                SetOpen(paid with { Payment = null, SinceMs = ledger.Bookings.LatestMs });
+                LastIndex = ledger.Count;
+                break;
         }
+    }
 
-        LastIndex = index;
-        CollectionHistory history = FindHistory(collection.From, collection.To)
-            ?? (_histories[(collection.From, collection.To)] = new CollectionHistory(collection.From, collection.To));
-        if (!isUnpaid)
+    private void AddFailure(FailedCollection failure, LedgerState ledger)
+    {
+        LastIndex = ledger.Count;
+        FailedCollection? first = _claims.GetValueOrDefault(KeyOf(failure));
+        if (first?.Transfer.From == failure.Transfer.From)
         {
-            history.LastCollected = (collection.Amount, index);
-            return;
-        }
-
-        if (FindFailure(collection.To, collection.PaymentKey) is { } first && first.Transfer.From == collection.From)
-        {
-            index = first.Index;
+            failure = failure with { Index = first.Index, SinceMs = first.SinceMs };
         }
         else
         {
-            RemoveFailure(collection);
+            // Before format 5, a collection from another payer could take the key.
+            End(first, ledger);
         }
 
-        history.SetFailure(_failed[(collection.To, collection.PaymentKey)] = new(collection, outcome, index));
+        SetOpen(failure);
     }
 
-    private void RemoveFailure(Transfer keyed)
+    private void SetOpen(FailedCollection claim) => HistoryOf(claim.Transfer).SetFailure(_claims[KeyOf(claim)] = claim);
+
+    private void SetPaid(FailedCollection claim) => _claims[KeyOf(claim)] = _paid[claim.Payment!.Id] = claim;
+
+    private void End(FailedCollection? claim, LedgerState ledger)
     {
-        if (_failed.Remove((keyed.Signer, keyed.PaymentKey), out FailedCollection? failed))
+        if (claim is not null)
         {
-            _histories[(failed.Transfer.From, failed.Transfer.To)].RemoveFailure(failed);
+            _claims.Remove(KeyOf(claim));
+            HistoryOf(claim.Transfer).RemoveFailure(claim, ledger.Count, ledger.Bookings.LatestMs);
         }
     }
+
+    private CollectionHistory HistoryOf(Transfer transfer) => FindHistory(transfer.From, transfer.To)
+        ?? (_histories[(transfer.From, transfer.To)] = new CollectionHistory(transfer.From, transfer.To));
 }

@@ -1,7 +1,7 @@
 namespace Blockchain.Core.Ledger;
 
 /// <summary>
-/// Decides the outcomes of transfers (FORMAT.md, rules 16 to 21), for ordering, replay, recovery and previews.
+/// Decides the outcomes of transfers (FORMAT.md, rules 16 to 26), for ordering, replay, recovery and previews.
 /// It never changes the ledger: the effects of a request's earlier transfers go into an overlay, which is discarded.
 /// </summary>
 internal sealed class Evaluator(LedgerState ledger)
@@ -10,19 +10,26 @@ internal sealed class Evaluator(LedgerState ledger)
     private readonly Dictionary<(int Account, string Key), Transfer> _paid = [];
     private readonly Dictionary<TransferId, Refundable> _refundable = [];
     private readonly Dictionary<int, Mandate> _mandates = [];
+    private readonly Dictionary<(int Collector, string Key), (Transfer Claim, TransferId? Payment)> _claims = [];
 
     /// <summary>The outcomes of a request that comes next. In an atomic batch that fails, each failed row keeps its
     /// reason and the others abort with it.</summary>
-    public static Outcome[] Evaluate(IReadOnlyList<Transfer> request, LedgerState ledger)
+    /// <param name="hasSuspendedPayer">Takes the position of a row.</param>
+    public static Outcome[] Evaluate(
+        IReadOnlyList<Transfer> request, LedgerState ledger, Predicate<int>? hasSuspendedPayer = null)
     {
         Evaluator overlay = new(ledger);
         Outcome[] outcomes = new Outcome[request.Count];
         for (int i = 0; i < outcomes.Length; i++)
         {
-            outcomes[i] = overlay.Decide(request[i]);
+            outcomes[i] = overlay.Decide(request[i], hasSuspendedPayer?.Invoke(i) == true);
             if (outcomes[i] == Outcome.Success && i + 1 < outcomes.Length)
             {
                 overlay.Apply(request[i]);
+            }
+            else if (FailedCollection.IsMadeBy(request[i], outcomes[i]))
+            {
+                overlay._claims[(request[i].To, request[i].PaymentKey)] = (request[i], null);
             }
         }
 
@@ -32,9 +39,12 @@ internal sealed class Evaluator(LedgerState ledger)
     }
 
     /// <summary>Whether a request that comes next records the outcomes that the rules give.</summary>
-    public static bool Confirms(IReadOnlyList<Block> request, LedgerState ledger) =>
-        Evaluate([.. request.Cast<Block.Payment>().Select(row => row.Transfer)], ledger)
-            .SequenceEqual(request.Cast<Block.Payment>().Select(row => row.Outcome));
+    public static bool Confirms(IReadOnlyList<Block> request, LedgerState ledger)
+    {
+        Block.Payment[] rows = [.. request.Cast<Block.Payment>()];
+        return Evaluate([.. rows.Select(row => row.Transfer)], ledger, i => rows[i].Outcome == Outcome.PayerSuspended)
+            .SequenceEqual(rows.Select(row => row.Outcome));
+    }
 
     /// <summary>The outcome of a setting other than an approval, in a ledger with this many accounts.</summary>
     public static Outcome DecideOwnSetting(Setting setting, int owner, int accounts)
@@ -54,9 +64,45 @@ internal sealed class Evaluator(LedgerState ledger)
     }
 
     /// <summary>The outcome of a transfer after the ledger and the overlay.</summary>
-    public Outcome Decide(Transfer transfer) =>
-        (transfer.PaymentKey.Length > 0 ? DecideKey(transfer) : null)
+    public Outcome Decide(Transfer transfer, bool isPayerSuspended)
+    {
+        bool hasClaims = ledger.Format >= Block.ClaimFormat;
+        Outcome outcome = (transfer.PaymentKey.Length > 0 ? DecideKey(transfer) : null)
+            ?? (hasClaims ? DecideClaim(transfer) : null)
             ?? (transfer.Terms is Setting setting ? DecideSetting(transfer, setting) : DecidePayment(transfer));
+        return isPayerSuspended && hasClaims && outcome == Outcome.Success && transfer.Terms is TransferTerms.Collection
+            ? Outcome.PayerSuspended
+            : outcome;
+    }
+
+    private Outcome? DecideClaim(Transfer transfer)
+    {
+        if (FindClaim(transfer.Signer, transfer.PaymentKey) is var (own, isOwed))
+        {
+            return !FailedCollection.IsMeant(own, transfer) ? Outcome.PaymentKeyUsed : isOwed ? null : Outcome.NotOwed;
+        }
+
+        return transfer.Terms switch
+        {
+            TransferTerms.ClaimPayment terms when FindClaim(transfer.To, terms.Claim) is (var claim, true)
+                && (claim.From, claim.Amount) == (transfer.From, transfer.Amount) => null,
+            TransferTerms.ClaimPayment or Setting.EndClaim => Outcome.NotOwed,
+            _ => null,
+        };
+    }
+
+    private (Transfer Claim, bool IsOpen)? FindClaim(int collector, string key)
+    {
+        if (key.Length == 0)
+        {
+            return null;
+        }
+
+        (Transfer? claim, TransferId? payment) = _claims.TryGetValue((collector, key), out var changed) ? changed
+            : ledger.Collections.FindClaim(collector, key) is { } known ? (known.Transfer, known.Payment?.Id)
+            : default;
+        return claim is null ? null : (claim, payment is not { } id || FindReversible(id)?.Remaining == Money.Zero);
+    }
 
     private Outcome? DecideKey(Transfer transfer)
     {
@@ -169,6 +215,11 @@ internal sealed class Evaluator(LedgerState ledger)
         if (Mandate.ChangedBy(transfer) is { } account)
         {
             _mandates[account] = MandateOf(account).After(transfer);
+        }
+
+        if (transfer.Terms is TransferTerms.ClaimPayment { Claim: var key })
+        {
+            _claims[(transfer.To, key)] = (FindClaim(transfer.To, key)!.Value.Claim, transfer.Id);
         }
 
         if (transfer.RefundOf is { } original)

@@ -32,6 +32,17 @@ public sealed record KeyUse(KeyState State, Transfer? First, long? Block)
     /// <param name="pending">The payer's transfer with that key, in case the ledger has not paid one yet.</param>
     public static KeyUse Of(Transfer order, LedgerState ledger, Transfer? pending = null)
     {
+        if (ledger.Collections.FindClaim(order.Signer, order.PaymentKey) is { } claim)
+        {
+            // An open claim keeps its key for itself, and the payer's payment stands in for the collection.
+            Transfer? taken = FailedCollection.IsMeant(claim.Transfer, order) ? claim.Payment : claim.Transfer;
+            if (taken is not null && ledger.TryFind(taken.Id, out long at, out _))
+            {
+                bool isPaid = taken == claim.Payment && order.Terms is TransferTerms.Collection;
+                return new KeyUse(isPaid ? KeyState.Paid : KeyState.Conflict, taken, at);
+            }
+        }
+
         if (order.PaymentKey.Length == 0
             || (ledger.FindPaid(order.Signer, order.PaymentKey) ?? pending) is not { } first)
         {

@@ -214,11 +214,13 @@ public sealed class LedgerState
         };
 
     /// <summary>The outcome of a single transfer if it comes next.</summary>
-    public Outcome Decide(Transfer transfer) => (_evaluator ??= new(this)).Decide(transfer);
+    /// <param name="isPayerSuspended">What the bank says of a collection's payer. The ledger does not know.</param>
+    public Outcome Decide(Transfer transfer, bool isPayerSuspended = false) =>
+        (_evaluator ??= new(this)).Decide(transfer, isPayerSuspended);
 
     /// <summary>The outcomes of a request if it comes next.</summary>
-    public IReadOnlyList<Outcome> Preview(IReadOnlyList<Transfer> request) =>
-        request.Count == 0 ? [] : Evaluator.Evaluate(request, this);
+    public IReadOnlyList<Outcome> Preview(IReadOnlyList<Transfer> request, Predicate<Transfer>? isSuspended = null) =>
+        request.Count == 0 ? [] : Evaluator.Evaluate(request, this, row => isSuspended?.Invoke(request[row]) == true);
 
     /// <summary>The outcome of a transfer whose idempotency key has already been paid.</summary>
     public static Outcome DecideRetry(Transfer retry, Transfer paid) =>
@@ -406,7 +408,8 @@ public sealed class LedgerState
             return AtomicBatch.CheckRow(payment, _batch, this);
         }
 
-        return Decide(payment.Transfer) == payment.Outcome ? LedgerFault.None : LedgerFault.WrongOutcome;
+        Outcome outcome = Decide(payment.Transfer, payment.Outcome == Outcome.PayerSuspended);
+        return outcome == payment.Outcome ? LedgerFault.None : LedgerFault.WrongOutcome;
     }
 
     private long IssuedBy(OperatorOrder order) => order switch
@@ -550,7 +553,7 @@ public sealed class LedgerState
                 _missing = payment.Format == 1 ? 0 : (payment.Owner?.Transfers ?? _missing) - 1;
                 ApplyTerms(payment);
                 Find(payment.Transfer.Signer)?.Keyed.Add(payment.Transfer, payment.Outcome);
-                Collections.Add(payment.Transfer, payment.Outcome, Count);
+                Collections.Add(payment.Transfer, payment.Outcome, this);
                 break;
             case Block.KeyChange change:
                 ApplyKeyChange(change);

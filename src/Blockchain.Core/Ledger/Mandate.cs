@@ -48,6 +48,7 @@ public sealed record Mandate
     internal static int? ChangedBy(Transfer transfer) => transfer.Terms switch
     {
         Setting.Approval approval => approval.Account,
+        Setting.EndClaim => null,
         Setting or TransferTerms.Collection or TransferTerms.Correction => transfer.From,
         _ => null,
     };

@@ -52,6 +52,12 @@ public enum Outcome : byte
 
     /// <summary>ABORT: an allowance or threshold is out of range, a guardian is repeated, or a key was used.</summary>
     InvalidSetting = 14,
+
+    /// <summary>ABORT: the claim that it collects, pays or forgives is not open.</summary>
+    NotOwed = 15,
+
+    /// <summary>ABORT: a collection would have succeeded, but the operator has suspended its payer.</summary>
+    PayerSuspended = 16,
 }
 
 /// <summary>Words for outcomes, the same on screens, in JSON and in logs.</summary>
@@ -78,6 +84,8 @@ public static class Outcomes
         Outcome.NotGuardian => "NOT_GUARDIAN",
         Outcome.NotApproved => "NOT_APPROVED",
         Outcome.InvalidSetting => "INVALID_SETTING",
+        Outcome.NotOwed => "NOT_OWED",
+        Outcome.PayerSuspended => "PAYER_SUSPENDED",
         _ => throw new InvariantException($"{(byte)outcome} is no outcome"),
     };
 
@@ -104,7 +112,7 @@ public static class Outcomes
     public static Outcome Read(ref CanonicalReader reader)
     {
         byte code = reader.U8();
-        return code <= (byte)Outcome.InvalidSetting
+        return code <= (byte)Outcome.PayerSuspended
             ? (Outcome)code
             : throw new FormatFaultException($"{code} is not a valid transfer outcome");
     }

@@ -32,7 +32,4 @@ public enum Refusal : byte
 
     /// <summary>It holds only part of an atomic batch, or has terms that the ledger's format lacks.</summary>
     Malformed = 9,
-
-    /// <summary>It would collect from an account that the operator has suspended.</summary>
-    PayerSuspended = 10,
 }

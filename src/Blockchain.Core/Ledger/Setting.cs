@@ -3,8 +3,9 @@ using Blockchain.Core.Bytes;
 
 namespace Blockchain.Core.Ledger;
 
-/// <summary>Terms of a transfer that moves no money and changes a <see cref="Mandate"/>. Its amount and payee are 0.
-/// Being a transfer, a setting is signed, stored, ordered by the lock and retried like any other.</summary>
+/// <summary>Terms of a transfer that moves no money, and changes a <see cref="Mandate"/> or ends a claim. Its amount
+/// and payee are 0. Being a transfer, a setting is signed, stored, ordered by the lock and retried like any other.
+/// </summary>
 public abstract record Setting : TransferTerms
 {
     private const byte AllowTag = 0x86;
@@ -12,6 +13,8 @@ public abstract record Setting : TransferTerms
     private const byte DisplayNameTag = 0x88;
     private const byte ApproveKeyTag = 0x89;
     private const byte ApproveCorrectionTag = 0x8a;
+    private const byte ForgiveTag = 0x8c;
+    private const byte MarkPaidTag = 0x8d;
 
     private protected Setting()
     {
@@ -30,6 +33,7 @@ public abstract record Setting : TransferTerms
         DisplayNameTag => new DisplayName(reader.Text(Limits.DisplayNameCharacters)),
         ApproveKeyTag => new ApproveKey(reader.U32(), reader.Key()),
         ApproveCorrectionTag => new ApproveCorrection(reader.U32(), new(reader.U128()), new(reader.U64())),
+        ForgiveTag or MarkPaidTag => new EndClaim(reader.U32(), new(reader.U64()), IsPaid: tag == MarkPaidTag),
         _ => throw new FormatFaultException($"{tag} is not a tag of transfer terms"),
     };
 
@@ -103,6 +107,25 @@ public abstract record Setting : TransferTerms
         internal override (byte Tag, string Name) Kind => (DisplayNameTag, "DISPLAY_NAME");
 
         internal override void WriteFields(CanonicalWriter writer) => writer.Text(Text);
+    }
+
+    /// <summary>The collector gives up the claim that has this transfer's idempotency key and memo.</summary>
+    /// <param name="IsPaid">Whether it was paid in another way, such as cash. Otherwise it is forgiven.</param>
+    public sealed record EndClaim(int Payer, Money Amount, bool IsPaid) : Setting
+    {
+        /// <inheritdoc/>
+        public override byte Format => Block.ClaimFormat;
+
+        /// <inheritdoc/>
+        public override ImmutableArray<int> Accounts => [Payer];
+
+        internal override (byte Tag, string Name) Kind => IsPaid ? (MarkPaidTag, "MARK_PAID") : (ForgiveTag, "FORGIVE");
+
+        internal override void WriteFields(CanonicalWriter writer)
+        {
+            writer.U32(Payer);
+            writer.U64(Amount.Minor);
+        }
     }
 
     /// <summary>A guardian's approval for another account.</summary>

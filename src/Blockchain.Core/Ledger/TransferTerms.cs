@@ -15,6 +15,7 @@ public abstract record TransferTerms
     private const byte AtomicTag = 0x83;
     private const byte CollectionTag = 0x84;
     private const byte CorrectionTag = 0x85;
+    private const byte ClaimPaymentTag = 0x8b;
 
     private protected TransferTerms()
     {
@@ -57,6 +58,7 @@ public abstract record TransferTerms
             AtomicTag => new Atomic(new TransferId(reader.U128()), reader.U16()),
             CollectionTag => new Collection(),
             CorrectionTag => new Correction(new TransferId(reader.U128()), reader.U32()),
+            ClaimPaymentTag => new ClaimPayment(reader.Text(Limits.PaymentKeyCharacters)),
             var tag => Setting.Read(ref reader, tag),
         };
     }
@@ -96,6 +98,18 @@ public abstract record TransferTerms
         public override byte Format => Block.MandateFormat;
 
         internal override (byte Tag, string Name) Kind => (CollectionTag, "COLLECTION");
+    }
+
+    /// <summary>The payer pays what the payee has failed to collect.</summary>
+    /// <param name="Claim">The idempotency key of that collection.</param>
+    public sealed record ClaimPayment(string Claim) : TransferTerms
+    {
+        /// <inheritdoc/>
+        public override byte Format => Block.ClaimFormat;
+
+        internal override (byte Tag, string Name) Kind => (ClaimPaymentTag, "CLAIM_PAYMENT");
+
+        internal override void WriteFields(CanonicalWriter writer) => writer.Text(Claim);
     }
 
     /// <summary>Reverses some or all of a deposit. The payee is <see cref="Limits.Bank"/>.</summary>

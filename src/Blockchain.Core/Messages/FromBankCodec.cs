@@ -172,7 +172,7 @@ internal static class FromBankCodec
     private static Refusal ReadRefusal(ref CanonicalReader reader)
     {
         byte code = reader.U8();
-        return code is >= (byte)Refusal.Epoch and <= (byte)Refusal.PayerSuspended
+        return code is >= (byte)Refusal.Epoch and <= (byte)Refusal.Malformed
             ? (Refusal)code
             : throw new FormatFaultException($"{code} is not a known refusal reason");
     }

@@ -52,6 +52,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         Setting.Guardians guardians => $"names guardians: any {guardians.Threshold} of {List(guardians.Members)}",
         Setting.DisplayName { Text: "" } => "removes the display name",
         Setting.DisplayName name => $"sets the display name \"{Plain(name.Text)}\"",
+        Setting.EndClaim { IsPaid: true } end => $"marks {end.Amount} from {Client(end.Payer)} as paid",
+        Setting.EndClaim end => $"forgives {Client(end.Payer)} {end.Amount}",
         Setting.ApproveKey key => $"approves a new key for {Client(key.Account)}",
         Setting.ApproveCorrection correction =>
             $"approves correcting a deposit to {Client(correction.Account)} down to {correction.Remaining}",
@@ -183,8 +185,6 @@ public sealed partial class Wording(Func<int, string?> nameOf)
             $"an account has at most {Limits.Guardians} guardians, and its display name is plain text of at most "
                 + $"{Limits.DisplayNameCharacters} characters.",
         SubmitFault.InvalidBatch => $"an atomic batch has 1 to {Limits.AtomicTransfers} transfers.",
-        SubmitFault.PayerSuspended =>
-            "the operator has suspended the payer's account. Nothing can be collected from it until it is resumed.",
         SubmitFault.Cancelled => "the transfer was cancelled.",
         SubmitFault.Stopped => "the client is leaving or has stopped. Start it again under its name.",
         _ => throw new InvariantException($"{fault} has no words"),
@@ -239,7 +239,6 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         Refusal.PartlyKnown => "the ledger has only some of its transfers",
         Refusal.Recovering => "the bank is recovering missing blocks",
         Refusal.Malformed => "it has an incomplete atomic batch, or needs a newer ledger format",
-        Refusal.PayerSuspended => "it collects from a suspended account",
         Refusal.ClockTooFar => "its clock is impossibly far ahead",
         _ => throw new InvariantException($"{reason} has no words"),
     };

@@ -23,11 +23,11 @@ public abstract class ApiRequest
     public abstract Task<byte[]> ReadBytesAsync(int maxBytes);
 
     /// <exception cref="FormatException">The body is not such a value.</exception>
-    public async Task<T> ReadAsync<T>(JsonTypeInfo<T> type)
+    public async Task<T> ReadAsync<T>(JsonTypeInfo<T> type, int? maxBytes = null)
     {
         try
         {
-            return (await ReadJsonAsync()).Deserialize(type) ?? throw new JsonException();
+            return (await ReadJsonAsync(maxBytes)).Deserialize(type) ?? throw new JsonException();
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {

@@ -58,6 +58,7 @@ public static class BlockJson
                 BatchSize = (payment.Transfer.Terms as TransferTerms.Atomic)?.Size,
                 Collection = payment.Transfer.Terms is TransferTerms.Collection,
                 CorrectionOf = (payment.Transfer.Terms as TransferTerms.Correction)?.Deposit.ToString(),
+                PaysClaim = (payment.Transfer.Terms as TransferTerms.ClaimPayment)?.Claim,
                 Setting = payment.Transfer.Terms is Setting setting ? SettingDto.From(setting) : null,
             },
             ImportBlock { Terms: var terms } import => dto with
@@ -113,7 +114,8 @@ public static class BlockJson
                 Parse.Signature(dto.Signature, "signature"))
             { Format = format },
             "IMPORT" when format >= Block.MandateFormat =>
-                new ImportBlock(epoch, key, time, ToOpeningTerms(dto), Parse.Signature(dto.Signature, "signature")),
+                new ImportBlock(epoch, key, time, ToOpeningTerms(dto), Parse.Signature(dto.Signature, "signature"))
+                { Format = format },
             _ when format >= Block.BookkeepingFormat && ToOrder(dto) is var order && format >= order.Format =>
                 new OperatorBlock(epoch, key, time, order, Parse.Signature(dto.Signature, "signature"))
                 { Format = format },
@@ -178,6 +180,9 @@ public static class BlockJson
             },
             dto.Collection ? new TransferTerms.Collection() : null,
             dto.CorrectionOf is { } id ? new TransferTerms.Correction(ParseId(id, "correctionOf"), dto.Client) : null,
+            dto.PaysClaim is { } claim
+                ? new TransferTerms.ClaimPayment(Parse.Text(claim, Limits.PaymentKeyCharacters, "paysClaim"))
+                : null,
             dto.Setting?.ToSetting(),
         ];
         return stated.Count(static terms => terms is not null) <= 1

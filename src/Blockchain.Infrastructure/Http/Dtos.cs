@@ -218,6 +218,10 @@ public sealed record BlockDto
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? CorrectionOf { get; init; }
 
+    /// <summary>TRANSFER: the idempotency key of the payee's failed collection that it pays.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? PaysClaim { get; init; }
+
     /// <summary>TRANSFER: the setting that it makes instead of moving money.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SettingDto? Setting { get; init; }

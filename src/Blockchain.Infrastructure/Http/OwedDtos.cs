@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Serialization;
 using Blockchain.Core.Ledger;
 
@@ -5,13 +6,13 @@ namespace Blockchain.Infrastructure.Http;
 
 /// <summary>The unpaid collections that concern an account, oldest first.</summary>
 /// <param name="Command">"owed".</param>
-/// <param name="Owed">Those that it has failed to collect, and has not forgiven.</param>
+/// <param name="Owed">Those that it has failed to collect.</param>
 /// <param name="Claims">Those that others have failed to collect from it. Any account can make such a claim.</param>
 /// <param name="LowAllowances">Its allowances that would not cover their last collection again.</param>
 public sealed record OwedAnswer(string Command, OwedRow[] Owed, OwedRow[] Claims, LowAllowance[] LowAllowances)
     : CopyAnswer;
 
-/// <summary>An aborted collection whose idempotency key has not succeeded since.</summary>
+/// <summary>An aborted collection that has been neither paid nor forgiven since.</summary>
 /// <param name="Reason">Why it was aborted.</param>
 /// <param name="Block">The block of its first failure.</param>
 /// <param name="SentIn">The block of the last of the transfers that may have paid it, and so hold it; null for none.
@@ -39,6 +40,9 @@ public sealed record OwedRow(
            },
     ];
 
+    public static string Total(IEnumerable<OwedRow> rows) => FormattableString.Invariant(
+        $"{rows.Sum(row => decimal.Parse(row.Amount, CultureInfo.InvariantCulture)):0.00}");
+
     /// <summary>A sentence to append if the row is held; otherwise null.</summary>
     public string? DescribeHold() =>
         SentIn is { } block ? $" It may have been paid by hand: see block {block} of the old ledger." : null;
@@ -53,6 +57,13 @@ public sealed record OwedRequest(string? Row = null, bool DryRun = false)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? Strict { get; init; }
 }
+
+/// <summary>Selects a claim against the account, to pay it.</summary>
+/// <param name="Row">The idempotency key of the failed collection.</param>
+/// <param name="Amount">If given, a claim for another amount is refused.</param>
+/// <param name="Strict">Whether to refuse if the account has sent the collector anything since.</param>
+public sealed record ClaimPaymentRequest(
+    string Collector, string Row, string? Amount = null, bool Strict = true, bool DryRun = false);
 
 /// <summary>An allowance that is running low.</summary>
 /// <param name="Last">The amount of the last collection.</param>

@@ -17,6 +17,9 @@ public sealed record Report(
     /// <summary>"report".</summary>
     public string Command => "report";
 
+    /// <summary>The collections that were still unpaid at the period's end. No balance includes them.</summary>
+    public IReadOnlyList<ReportClaim> Unpaid { get; init; } = [];
+
     /// <summary>The day of the closing balances, also for a period without an end.</summary>
     [JsonIgnore]
     public DateOnly ClosingDay { get; init; }
@@ -28,6 +31,10 @@ public sealed record Report(
 public sealed record ReportLine(
     int Account, string Name, string? DisplayName, string OpeningBalance, string MoneyIn, string MoneyOut,
     string ClosingBalance);
+
+/// <summary>An unpaid collection in a <see cref="Report"/>.</summary>
+/// <param name="Block">The block of its first failure.</param>
+public sealed record ReportClaim(long Block, string Payer, string Collector, string Amount, string Memo);
 
 /// <summary>The part of a <see cref="Report"/>'s totals that one operation accounts for.</summary>
 /// <param name="Operation">OPEN, DEPOSIT, CORRECTION, WITHDRAWAL, or TRANSFER for all payments between

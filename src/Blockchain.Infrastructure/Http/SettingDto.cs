@@ -6,14 +6,14 @@ using Blockchain.Core.Ledger;
 namespace Blockchain.Infrastructure.Http;
 
 /// <summary>A <see cref="Setting"/> in JSON. Members that its type does not have are omitted.</summary>
-/// <param name="Type">ALLOW, GUARDIANS, DISPLAY_NAME, APPROVE_KEY or APPROVE_CORRECTION.</param>
+/// <param name="Type">ALLOW, GUARDIANS, DISPLAY_NAME, APPROVE_KEY, APPROVE_CORRECTION, FORGIVE or MARK_PAID.</param>
 public sealed record SettingDto(string Type)
 {
-    /// <summary>The collector, or the account for which a guardian approves.</summary>
+    /// <summary>The collector, the account for which a guardian approves, or the payer of a claim.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Account { get; init; }
 
-    /// <summary>The allowance, or what is left of a deposit after its correction.</summary>
+    /// <summary>The allowance, what is left of a deposit after its correction, or the amount of a claim.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Amount { get; init; }
 
@@ -43,6 +43,8 @@ public sealed record SettingDto(string Type)
         Setting.Allow allow => new("ALLOW") { Account = allow.Collector, Amount = allow.Amount.ToString() },
         Setting.Guardians named => new("GUARDIANS") { Threshold = named.Threshold, Guardians = [.. named.Members] },
         Setting.DisplayName name => new("DISPLAY_NAME") { Text = name.Text },
+        Setting.EndClaim end =>
+            new(end.IsPaid ? "MARK_PAID" : "FORGIVE") { Account = end.Payer, Amount = end.Amount.ToString() },
         Setting.ApproveKey key => new("APPROVE_KEY") { Account = key.Account, PublicKey = key.Key.ToString() },
         Setting.ApproveCorrection correction => new("APPROVE_CORRECTION")
         {
@@ -63,6 +65,8 @@ public sealed record SettingDto(string Type)
         "APPROVE_KEY" => new Setting.ApproveKey(Parse.Number(Account, "account"), Parse.Key(PublicKey, "publicKey")),
         "APPROVE_CORRECTION" => new Setting.ApproveCorrection(
             Parse.Number(Account, "account"), BlockJson.ParseId(Deposit, "deposit"), BlockJson.ParseAmount(Amount)),
+        "FORGIVE" or "MARK_PAID" => new Setting.EndClaim(
+            Parse.Number(Account, "account"), BlockJson.ParseAmount(Amount), IsPaid: Type == "MARK_PAID"),
         _ => throw Parse.Fault("setting"),
     };
 }

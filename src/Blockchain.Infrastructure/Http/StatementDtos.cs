@@ -30,7 +30,8 @@ public sealed record Statement(
 
 /// <summary>One posting of a <see cref="Statement"/>.</summary>
 /// <param name="Time">The booking time.</param>
-/// <param name="Operation">OPEN, TRANSFER, DEPOSIT, WITHDRAWAL, REFUND, COLLECTION or CORRECTION.</param>
+/// <param name="Operation">OPEN, TRANSFER, DEPOSIT, WITHDRAWAL, REFUND, COLLECTION, CORRECTION or CLAIM_PAYMENT; or
+/// FORGIVE or MARK_PAID, with an amount of 0.00.</param>
 /// <param name="Counterparty">The other account's name; null for money that enters or leaves the ledger.</param>
 /// <param name="Amount">Negative for a debit.</param>
 /// <param name="Balance">The balance after it.</param>

@@ -5,7 +5,7 @@ using Blockchain.Core.Bytes;
 
 namespace Blockchain.Infrastructure.Http;
 
-/// <summary>A <see cref="ProgramVersion"/> on the wire: <c>0.12.0; protocol=7; formats=1-4</c>.</summary>
+/// <summary>A <see cref="ProgramVersion"/> on the wire: <c>0.12.0; protocol=8; formats=1-5</c>.</summary>
 internal static partial class VersionHeader
 {
     /// <summary>Formats a version.</summary>

@@ -44,5 +44,6 @@ namespace Blockchain.Infrastructure.Http;
 [JsonSerializable(typeof(MandateAnswer))]
 [JsonSerializable(typeof(OwedAnswer))]
 [JsonSerializable(typeof(OwedRequest))]
+[JsonSerializable(typeof(ClaimPaymentRequest))]
 [JsonSerializable(typeof(JsonElement))]
 public sealed partial class WireJson : JsonSerializerContext;

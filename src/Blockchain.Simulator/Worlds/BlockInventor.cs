@@ -76,7 +76,8 @@ internal sealed class BlockInventor(Prng random, LedgerState ledger, Account sig
                 { Format = format }],
             3 => [new OperatorBlock(epoch, first, time, deposit, default) { Format = format }
                 .Signed(ledger.LedgerId, Sign)],
-            4 => [new ImportBlock(epoch, first, time, terms, Sign(terms.Digest(ledger.LedgerId)))],
+            4 => [new ImportBlock(epoch, first, time, terms, Sign(terms.Digest(ledger.LedgerId)))
+                { Format = Math.Max(ledger.Format, Block.MandateFormat) }],
             _ => [],
         };
         int[] members = [.. ledger.Accounts.Where(_ => random.PerMille(750)).Select(each => Number(each.Id))];
@@ -90,7 +91,7 @@ internal sealed class BlockInventor(Prng random, LedgerState ledger, Account sig
     private Transfer Row()
     {
         int other = Number(random.Pick(ledger.Accounts).Id);
-        TransferTerms? terms = random.Between(0, ledger.Format < Block.BookkeepingFormat ? 99 : 15) switch
+        TransferTerms? terms = random.Between(0, ledger.Format < Block.BookkeepingFormat ? 99 : 17) switch
         {
             0 => new TransferTerms.Withdrawal(),
             1 => new TransferTerms.Refund(Id()),
@@ -101,6 +102,8 @@ internal sealed class BlockInventor(Prng random, LedgerState ledger, Account sig
             6 => new Setting.ApproveKey(other, Key()),
             7 => new Setting.ApproveCorrection(other, Id(), Amount()),
             8 or 9 => new TransferTerms.Collection(),
+            10 => new TransferTerms.ClaimPayment(Text(Limits.PaymentKeyCharacters)),
+            11 => new Setting.EndClaim(other, Amount(), random.PerMille(500)),
             _ => null,
         };
         Transfer row = new(

@@ -87,7 +87,7 @@ public sealed class DishonestBank(World world, ulong seed)
             FromBank.Receipt receipt when _random.PerMille(300) =>
             [
                 new ClientInput.FromBank(new FromBank.Suspended([.. Ledger.Accounts.Select(account => account.Id)])),
-                new ClientInput.FromBank(new FromBank.Refused(receipt.Token, Refusal.PayerSuspended)),
+                new ClientInput.FromBank(new FromBank.Refused(receipt.Token, Refusal.Stale)),
             ],
             _ => [new ClientInput.FromBank(Falsify((FromBank)answer, client))],
         };

@@ -137,8 +137,7 @@ internal static class FinalCheck
             bool forgotten = operation.Batch.Append(id).Any(operation.Client.Disk.HasForgotten);
             bool isGivenUp = operation.Held || operation.Canceled
                 || operation.Batch.Append(id).Any(copied.Contains)
-                || operation.Batch.Any(world.Checks.History.WasLost)
-                || (operation.Terms is TransferTerms.Collection && operation.Client.Disk.Erased.Contains(id));
+                || operation.Batch.Any(world.Checks.History.WasLost);
             if (operation is { Client: { Liar: null, IsSuperseded: false, Retired: false }, Accepted: true }
                 && !there && !forgotten && !isGivenUp)
             {

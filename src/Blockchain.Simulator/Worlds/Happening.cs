@@ -227,6 +227,15 @@ public enum Happening
     /// <summary>Aborted refunds of a collection.</summary>
     RefusedDuesRefund,
 
+    /// <summary>Claims that their payers have paid.</summary>
+    ClaimPayment,
+
+    /// <summary>Claims that were forgiven or marked as paid.</summary>
+    EndedClaim,
+
+    /// <summary>Attempts to collect, pay or end a claim that is not open.</summary>
+    NotOwed,
+
     /// <summary>Successful corrections by the owner.</summary>
     OwnCorrection,
 

@@ -5,21 +5,27 @@ using Blockchain.Core.Protocol;
 
 namespace Blockchain.Simulator.Worlds;
 
-/// <summary>Draws what owners, collectors and guardians submit in format 4. Each looks at its own copy of the ledger,
-/// which may be behind, and sometimes makes a mistake.</summary>
+/// <summary>Draws what owners, collectors and guardians submit, from format 4. Each looks at its own copy of the
+/// ledger, which may be behind, and sometimes makes a mistake.</summary>
 public sealed class MandateOrders(World world, IReadOnlyList<OperatorOrder.Deposit> deposits, Func<Money> amount)
 {
     private Prng Random => world.Random;
 
     private bool IsMistaken => Random.PerMille(120);
 
-    /// <summary>Transfers to submit together, without ids and keys.</summary>
+    /// <summary>Transfers to submit together, without ids. Only those about a claim have a key.</summary>
     public ClientInput.Submit[] Draw(LedgerState ledger, Account own)
     {
         Account[] wards = [.. ledger.Accounts.Where(each => each.Mandate.Guardians.Members.Contains(own.Id))];
         Account ward = wards.Length == 0 || IsMistaken ? Random.Pick(ledger.Accounts) : Random.Pick(wards);
-        return Random.Between(0, 14) switch
+        Transfer[] claims =
+        [
+            .. ledger.Collections.Histories.Where(each => each.Payer == own.Id || each.Collector == own.Id)
+                .SelectMany(each => IsMistaken ? each.Claimed : each.Failures.Select(claim => claim.Transfer)),
+        ];
+        return Random.Between(0, claims.Length > 0 ? 24 : 16) switch
         {
+            > 16 => [.. Enumerable.Range(0, Random.Between(1, 2)).Select(_ => Settle(Random.Pick(claims), own.Id))],
             0 or 1 or 14 =>
                 [Set(new Setting.Allow(Anybody(ledger, own), Random.PerMille(200) ? Money.Zero : amount()))],
             2 => [Set(new Setting.DisplayName(Random.Pick(["María García", "山田", string.Empty])))],
@@ -54,15 +60,31 @@ public sealed class MandateOrders(World world, IReadOnlyList<OperatorOrder.Depos
 
     private ClientInput.Submit[] Collect(LedgerState ledger, int collector) =>
     [
-        .. ledger.Accounts.Where(payer => payer.Mandate.Allowances.ContainsKey(collector) || IsMistaken).Select(
-            payer => Row(payer.Id, collector, new Money(1 + (amount().Minor / 3)), new TransferTerms.Collection())),
+        .. from payer in ledger.Accounts
+           where payer.Mandate.Allowances.ContainsKey(collector) || Random.PerMille(300)
+           select Row(payer.Id, collector, new Money(1 + (amount().Minor / 3)), new TransferTerms.Collection()),
     ];
+
+    private ClientInput.Submit Settle(Transfer claim, int own)
+    {
+        Money sum = IsMistaken ? amount() : claim.Amount;
+        if (claim.From == own)
+        {
+            return Row(null, claim.To, sum, new TransferTerms.ClaimPayment(claim.PaymentKey));
+        }
+
+        ClientInput.Submit row = Random.PerMille(500)
+            ? Set(new Setting.EndClaim(claim.From, sum, Random.PerMille(500)))
+            : Row(claim.From, own, sum, new TransferTerms.Collection());
+        return row with { PaymentKey = claim.PaymentKey };
+    }
 
     private ClientInput.Submit[] Refund(int collector) =>
     [
         .. world.Users.Transfers
-            .Where(each => each.Value.Terms is TransferTerms.Collection && each.Value.To == collector).TakeLast(2)
-            .Select(each => Row(null, each.Value.From!.Value, each.Value.Amount, new TransferTerms.Refund(each.Key))),
+            .Where(each => each.Value.Terms is TransferTerms.Collection or TransferTerms.ClaimPayment)
+            .Where(each => each.Value.To == collector).TakeLast(2).Select(each => Row(
+                null, each.Value.From ?? each.Value.Client.Id, each.Value.Amount, new TransferTerms.Refund(each.Key))),
     ];
 
     // Guardians agree on halving what is left. Each approves, and tries whether its approval was the last one needed.

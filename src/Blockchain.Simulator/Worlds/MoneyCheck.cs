@@ -14,6 +14,7 @@ internal sealed class MoneyCheck
     private readonly Dictionary<(int Signer, string Key), Transfer> _paid = [];
     private readonly Dictionary<(TransferId Id, int From, int To), long> _refundable = [];
     private readonly List<Block.Payment> _batch = [];
+    private readonly ClaimCheck _claims = new();
 
     public MoneyCheck() => Mandates = new MandateCheck(Exists, _closed.Contains);
 
@@ -82,7 +83,9 @@ internal sealed class MoneyCheck
         List<Outcome> trial = [];
         foreach (Block.Payment row in _batch)
         {
-            trial.Add(Decide(row.Transfer, paid));
+            Outcome outcome = Decide(row, paid);
+            bool isBarred = row is { Outcome: Outcome.PayerSuspended, Transfer.Terms: TransferTerms.Collection };
+            trial.Add(isBarred && outcome == Outcome.Success ? Outcome.PayerSuspended : outcome);
             if (trial[^1] == Outcome.Success)
             {
                 paid.Add(row.Transfer);
@@ -105,18 +108,25 @@ internal sealed class MoneyCheck
             paid.ForEach(Move);
         }
 
+        _batch.ForEach(_claims.Apply);
         _batch.Clear();
         return null;
     }
 
-    private Outcome Decide(Transfer transfer, List<Transfer> earlierRows)
+    private Outcome Decide(Block.Payment block, List<Transfer> earlierRows)
     {
+        Transfer transfer = block.Transfer;
         (int from, int to, long amount) = (transfer.From, transfer.To, transfer.Amount.Minor);
         (int signer, string key) = (MandateCheck.SignerOf(transfer), transfer.PaymentKey);
         if (key.Length > 0 && _paid.TryGetValue((signer, key), out Transfer? old))
         {
             bool isSame = (old.From, old.To, old.Amount.Minor, old.Memo) == (from, to, amount, transfer.Memo);
             return isSame && Purpose(old) == Purpose(transfer) ? Outcome.AlreadyPaid : Outcome.PaymentKeyUsed;
+        }
+
+        if (block.Format >= Block.ClaimFormat && _claims.Decide(transfer) is { } barred)
+        {
+            return barred;
         }
 
         if (transfer.Terms is Setting setting)

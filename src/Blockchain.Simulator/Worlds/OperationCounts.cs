@@ -2,7 +2,7 @@ using Blockchain.Core.Ledger;
 
 namespace Blockchain.Simulator.Worlds;
 
-/// <summary>Counts the operations of formats 3 and 4 for the coverage report.</summary>
+/// <summary>Counts the operations of formats 3 to 5 for the coverage report.</summary>
 internal static class OperationCounts
 {
     public static void Count(Block block, World world)
@@ -15,6 +15,10 @@ internal static class OperationCounts
             OperatorBlock { Order: OperatorOrder.Close } => Happening.ClosedAccount,
             ImportBlock => Happening.ImportedAccount,
             Block.Payment { Outcome: Outcome.AlreadyPaid, Transfer.Terms: not null } => Happening.RepeatedOperation,
+            Block.Payment { Outcome: Outcome.NotOwed } => Happening.NotOwed,
+            Block.Payment { Outcome: Outcome.Success, Transfer.Terms: TransferTerms.ClaimPayment } =>
+                Happening.ClaimPayment,
+            Block.Payment { Outcome: Outcome.Success, Transfer.Terms: Setting.EndClaim } => Happening.EndedClaim,
             Block.Payment payment => OfFormat4(payment.Transfer, world) is var (paid, refused)
                 ? (payment.Outcome == Outcome.Success ? paid : refused)
                 : OfFormat3(payment),

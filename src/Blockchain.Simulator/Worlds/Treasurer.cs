@@ -116,7 +116,9 @@ internal sealed class Treasurer(World world)
             {
                 Id = NextId(),
                 UnixMs = world.Schedule.Now,
-                PaymentKey = Random.PerMille(400) ? $"mandate {(Random.PerMille(100) ? 0 : _ids)}" : string.Empty,
+                PaymentKey = row.PaymentKey is "" && Random.PerMille(row.Terms is TransferTerms.Collection ? 800 : 400)
+                    ? $"mandate {(Random.PerMille(100) ? 0 : _ids)}"
+                    : row.PaymentKey,
             })]
             : [];
 

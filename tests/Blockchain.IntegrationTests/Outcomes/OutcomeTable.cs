@@ -32,7 +32,7 @@ internal static class OutcomeTable
         .. new[]
         {
             "all", "balance", "block", "cancel", "clear", "clock", "delay", "exit", "help", "history", "log", "mandate",
-            "owed", "peers", "print chain", "queue", "statement", "trace", "verify", "why",
+            "peers", "print chain", "queue", "statement", "trace", "verify", "why",
         }.Select(name => Prompt + name),
     ];
 
@@ -64,6 +64,7 @@ internal static class OutcomeTable
         Client("collect $id 1 --key $id"),
         Client("collect \"~/list.csv\"") with { Prepare = cell => WriteListAsync(cell, "from"), Entries = 2 },
         Client("collect --owed") with { Prepare = OweAsync },
+        Client("owed forgive $id") with { Prepare = OweAsync },
         Client("allow $id 1 --key $id"),
         Client("guardians 1 $id --key $id"),
         Client("display-name $id --key $id"),
@@ -104,7 +105,7 @@ internal static class OutcomeTable
                 new Release("0.3.1").Unpack("clean.tar.gz", bank.Data.Path);
                 return bank.StartAsync("bank");
             },
-            IsSet = BankHas("format", "4"),
+            IsSet = BankHas("format", "5"),
         },
         Admin("release --yes") with
         {

@@ -4,7 +4,7 @@ using static Blockchain.Tests.Format.Vectors;
 
 namespace Blockchain.Tests.Format;
 
-/// <summary>Continues the ledger of <see cref="Vectors"/> with every block and terms of format 4.</summary>
+/// <summary>Continues the ledger of <see cref="Vectors"/> with every block and terms of formats 4 and 5.</summary>
 internal sealed class Format4Vectors
 {
     private const long Booked = 1_767_268_807_000;
@@ -13,6 +13,7 @@ internal sealed class Format4Vectors
     private readonly Dictionary<string, Dictionary<string, string>> _vectors;
     private readonly Func<string, TestKey, Hash, Signature> _sign;
     private ushort _ids = 9;
+    private byte _format = 4;
 
     /// <param name="vectors">Receives the fields of each block.</param>
     /// <param name="sign">Signs a digest for the vector of this name.</param>
@@ -33,6 +34,7 @@ internal sealed class Format4Vectors
             Row(3, 0, 0, new Setting.ApproveKey(1, Erin.Public)));
         Add(new Block.KeyChange(4, KeyAt(20, 0), Booked, 1, Erin.Public, default) { Format = 4 });
         Add(new Block.View(5, KeyAt(20, 1), Booked, [3], Bank.Public) { Format = 4 });
+        AddClaims();
         Blocks = _chain[earlier.Length..];
     }
 
@@ -44,7 +46,7 @@ internal sealed class Format4Vectors
 
     private Hash LedgerId => _chain[0].HashAfter(Hash.Empty);
 
-    private string NextName => $"format 4 block {_chain.Count}";
+    private string NextName => $"format {_format} block {_chain.Count}";
 
     private static BlockKey KeyAt(long clock, int seq) => new(new Token(clock, 0), seq);
 
@@ -63,10 +65,31 @@ internal sealed class Format4Vectors
         Add(new Block.View(4, KeyAt(15, 3), Booked, [1, 3], Bank.Public) { Format = 4 });
     }
 
-    private void AddRequest(Token token, TestKey key, params Transfer[] rows)
+    private void AddClaims()
     {
-        Signature signature = _sign(NextName, key, SignedRequest.Digest(LedgerId, 4, token, rows));
-        foreach (Block block in Block.Payment.OfRequest(4, token, rows, new Outcome[rows.Length], signature, Booked, 4))
+        _format = 5;
+        Add(new Block.View(6, KeyAt(21, 0), Booked, [1, 3], Bank.Public) { Format = 5 });
+        TransferTerms.Collection collection = new();
+        AddRequest(
+            new Token(22, 1), Erin,
+            [Outcome.AllowanceExceeded, Outcome.PayerSuspended, Outcome.PayerSuspended, default, default],
+            Row(3, 1, 3_00, collection) with { PaymentKey = "a" }, Row(3, 1, 50, collection) with { PaymentKey = "b" },
+            Row(3, 1, 25, collection) with { PaymentKey = "c" },
+            Row(1, 0, 0, new Setting.EndClaim(3, new Money(50), IsPaid: false)) with { PaymentKey = "b" },
+            Row(1, 0, 0, new Setting.EndClaim(3, new Money(25), IsPaid: true)) with { PaymentKey = "c" });
+        AddRequest(
+            new Token(25, 3), Dave, [Outcome.AllowanceExceeded], Row(1, 3, 9_00, collection) with { PaymentKey = "d" });
+        AddRequest(new Token(28, 1), Erin, Row(1, 3, 9_00, new TransferTerms.ClaimPayment("d")));
+    }
+
+    private void AddRequest(Token token, TestKey key, params Transfer[] rows) =>
+        AddRequest(token, key, new Outcome[rows.Length], rows);
+
+    private void AddRequest(Token token, TestKey key, Outcome[] outcomes, params Transfer[] rows)
+    {
+        int epoch = _chain[^1].Epoch;
+        Signature signature = _sign(NextName, key, SignedRequest.Digest(LedgerId, epoch, token, rows));
+        foreach (Block block in Block.Payment.OfRequest(epoch, token, rows, outcomes, signature, Booked, _format))
         {
             Add(block, block.Key.Seq == 0 ? signature : null);
         }

@@ -78,7 +78,7 @@ public sealed class FormatTests
     }
 
     [Fact]
-    public void The_vectors_of_formats_3_and_4_continue_the_ledger_in_both_implementations()
+    public void The_vectors_of_formats_3_to_5_continue_the_ledger_in_both_implementations()
     {
         (LedgerState state, IndependentLedger independent) = (new(), new());
         foreach (var vector in VectorDocument.Load().Read().Where(each => each.Key.Contains("block ")))
@@ -89,19 +89,19 @@ public sealed class FormatTests
             independent.Previous.Should().Be(vector.Value["hash"]);
         }
 
-        independent.Balances.Values.Should().Equal(12_51, 0, -3_00);
+        independent.Balances.Values.Should().Equal(3_51, 0, 6_00);
         state.Accounts.Select(account => account.Balance.Minor).Should().Equal(independent.Balances.Values);
     }
 
     [PythonFact]
-    public void The_verifier_in_Python_agrees_with_the_vectors_of_formats_3_and_4()
+    public void The_verifier_in_Python_agrees_with_the_vectors_of_formats_3_to_5()
     {
         using TemporaryFolder folder = new();
         File.WriteAllLines(folder.File("blocks"), VectorDocument.Load().Read()
             .Where(vector => vector.Key.Contains("block ")).Select(vector => vector.Value["bytes"]));
 
         Python.Run([PathOfVerifier, "--hex", folder.File("blocks")]).Output.Should()
-            .StartWith("29 blocks hold, 6 requests signed, 3 accounts, total 9.51");
+            .StartWith("37 blocks hold, 9 requests signed, 3 accounts, total 9.51");
     }
 
     [PythonFact]

@@ -1,6 +1,8 @@
+using System.Text;
+
 namespace Blockchain.Tests.Format;
 
-/// <summary>The rules about money in FORMAT.md (6 and 12 to 23), for <see cref="IndependentLedger"/>. It derives what
+/// <summary>The rules about money in FORMAT.md (6 and 12 to 26), for <see cref="IndependentLedger"/>. It derives what
 /// it needs from the list of paid transfers, where the product keeps indexes.</summary>
 internal sealed class IndependentBooks
 {
@@ -11,6 +13,7 @@ internal sealed class IndependentBooks
     private readonly HashSet<int> _closed = [];
     private readonly Dictionary<int, long> _limits = [];
     private readonly Dictionary<(int Account, string Id), long> _deposits = [];
+    private readonly Dictionary<(int Signer, string Key), Row> _claims = [];
     private Int128 _issued;
 
     public Dictionary<int, long> Balances { get; } = [];
@@ -45,7 +48,7 @@ internal sealed class IndependentBooks
         _limits[account] = limit;
         string[] terms = allowance.Trim('0') == "" ? ["87" + guardians] : ["87" + guardians, "86" + allowance];
         return Math.Max(debt, limit) <= MaxAmount && (debt + limit == 0 || Issue(debt + limit))
-            && Apply([.. terms.Select(each => new Row("", account, 0, 0, "", each, "", 0))]);
+            && Apply([.. terms.Select(each => new Row("", account, 0, 0, "", each, "", 0))], format: 4);
     }
 
     /// <summary>Records a KEY block, and says whether the guardians had approved its key.</summary>
@@ -57,7 +60,7 @@ internal sealed class IndependentBooks
     }
 
     /// <summary>Applies a whole request, and says whether its outcomes are right.</summary>
-    public bool Apply(List<Row> request)
+    public bool Apply(List<Row> request, long format)
     {
         bool isAtomic = request.Exists(row => row.Terms is ['8', '3', ..]);
         int start = _paid.Count;
@@ -65,11 +68,16 @@ internal sealed class IndependentBooks
         foreach (Row row in request)
         {
             bool reusesKey = isAtomic && row.Key != "" && _paid.Skip(start).Any(other => other.Key == row.Key);
-            outcomes.Add(reusesKey ? 6 : Decide(row));
+            long decided = reusesKey ? 6 : Decide(row, format);
+            outcomes.Add(format >= 5 && row.Tag == 132 && decided == 0 && row.Outcome == 16 ? 16 : decided);
             if (outcomes[^1] == 0)
             {
                 _paid.Add(row);
                 Move(row, row.Amount);
+            }
+            else if (row.Tag == 132 && outcomes[^1] is 1 or 7 or 11 or 16 && CanNameClaim(row.Key))
+            {
+                _claims[(row.Signer, row.Key)] = row;
             }
         }
 
@@ -84,6 +92,9 @@ internal sealed class IndependentBooks
             || (request.Count <= 1_000 && request.All(row => row.Terms == $"83{request[0].Id}{request.Count:X4}")));
     }
 
+    private static bool CanNameClaim(string key) => key != "" && !(key.Length == 37
+        && key.StartsWith("call:", StringComparison.Ordinal) && key[5..].All(char.IsAsciiHexDigit));
+
     private bool Issue(long amount) => (_issued += amount) <= 1L << 62;
 
     private void Move(Row row, long amount)
@@ -95,19 +106,24 @@ internal sealed class IndependentBooks
         }
     }
 
-    private long Decide(Row row)
+    private long Decide(Row row, long format)
     {
         if (row.Key != "" && _paid.Find(old => (old.Signer, old.Key) == (row.Signer, row.Key)) is { } old)
         {
             return old.Content == row.Content ? 5 : 6;
         }
 
-        if (row.Tag >= 134)
+        if (format >= 5 && DecideClaim(row) is not 0 and var claimRefusal)
+        {
+            return claimRefusal;
+        }
+
+        if (row.Tag is >= 134 and not 139)
         {
             return row.Amount != 0 ? 4
                 : row.To != 0 ? 2
                 : _closed.Contains(row.From) ? 7
-                : row.Tag >= 137 ? DecideApproval(row) : DecideSetting(row);
+                : row.Tag is 137 or 138 ? DecideApproval(row) : DecideSetting(row);
         }
 
         Row? original = row.Original is null ? null : _paid.Find(
@@ -124,6 +140,36 @@ internal sealed class IndependentBooks
             : row.Amount > Balances[row.From] + _limits.GetValueOrDefault(row.From) ? 1
             : 0;
     }
+
+    /// <summary>Rules 24 and 25; 0 if they leave the outcome to the later rules.</summary>
+    private long DecideClaim(Row row)
+    {
+        if (ClaimOf(row.Signer, row.Key) is { } claim)
+        {
+            bool matches = row.Memo == claim.Memo && row.Tag switch
+            {
+                132 => row.From == claim.From && row.Amount == claim.Amount,
+                140 or 141 => row.Number(0, 4) == claim.From && row.Number(4, 8) == claim.Amount,
+                _ => false,
+            };
+            return !matches ? 6 : IsPaid(claim) ? 15 : 0;
+        }
+
+        if (row.PaysClaim is { } key)
+        {
+            Row? owed = ClaimOf(row.To, key);
+            return owed is not null && owed.From == row.From && owed.Amount == row.Amount && !IsPaid(owed) ? 0 : 15;
+        }
+
+        return row.Tag is 140 or 141 ? 15 : 0;
+    }
+
+    /// <summary>The collection that made the claim; null if there is none, or if the claim has ended.</summary>
+    private Row? ClaimOf(int signer, string key) => _claims.TryGetValue((signer, key), out Row? claim)
+        && !_paid.Exists(each => each.Signer == signer && each.Key == key) ? claim : null;
+
+    private bool IsPaid(Row claim) =>
+        _paid.Exists(each => each.To == claim.To && each.PaysClaim == claim.Key && Refunded(each) < each.Amount);
 
     private long DecideCorrection(Row row) =>
         Remains(row.From, row.Hex(0, 16)) is not { } remains ? 9
@@ -191,14 +237,16 @@ internal sealed class IndependentBooks
 
         public string? Original => Tag == 130 ? Hex(0, 16) : null;
 
+        public string? PaysClaim => Tag == 139 ? Encoding.UTF8.GetString(Convert.FromHexString(Terms[6..])) : null;
+
         public int Signer => Tag switch { 132 => To, 133 => (int)Number(16, 4), _ => From };
 
         public (int, int, long, string, string) Content => (From, To, Amount, Memo, Tag is 129 or 131 ? "" : Terms);
 
-        /// <summary>The collector of an allowance, or the guardians.</summary>
+        /// <summary>The collector of an allowance, the payer of a claim, or the guardians.</summary>
         public int[] Named => Tag switch
         {
-            134 => [(int)Number(0, 4)],
+            134 or 140 or 141 => [(int)Number(0, 4)],
             135 => [.. Enumerable.Range(0, (int)Number(1, 1)).Select(i => (int)Number(2 + (4 * i), 4))],
             _ => [],
         };

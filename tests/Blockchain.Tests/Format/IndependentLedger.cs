@@ -81,7 +81,7 @@ internal sealed class IndependentLedger
         }
 
         Require(_request.Count == 0 || (key.Clock, key.Client) == (_last.Clock, _last.Client), "unfinished request");
-        Require(format is >= 1 and <= 4 && (format == _format || (format > _format && key.Client == 0)), "format");
+        Require(format is >= 1 and <= 5 && (format == _format || (format > _format && key.Client == 0)), "format");
         _format = format;
         if (kind != 3 || format >= 3)
         {
@@ -173,7 +173,7 @@ internal sealed class IndependentLedger
             .. _request.SelectMany(transfer => _format == 1 ? transfer : SHA256.HashData(transfer)),
         ];
         Require(Verifies(_keys[_last.Client], signed, _signature), "signature");
-        Require(_books.Apply(_rows), "outcome");
+        Require(_books.Apply(_rows, _format), "outcome");
         _rows.Clear();
         _request.Clear();
         Signed++;
@@ -221,7 +221,7 @@ internal sealed class IndependentLedger
             130 => [16],
             131 => [16, 2],
             133 => [16, 4],
-            134 => [4, 8],
+            134 or 140 or 141 => [4, 8],
             135 => [1, 1, .. Enumerable.Repeat(4, _block.ElementAtOrDefault(_at + 1))],
             137 => [4, 65],
             138 => [4, 16, 8],
@@ -234,9 +234,9 @@ internal sealed class IndependentLedger
             Require(width != 65 || value == 4, "key");
         }
 
-        if (tag == 136)
+        if (tag is 136 or 139)
         {
-            Text(70);
+            Text(tag == 136 ? 70 : 64);
         }
 
         return Convert.ToHexString(_block[start.._at]);
@@ -277,7 +277,7 @@ internal sealed class IndependentLedger
         Number(8);
         string memo = Text(70);
         int tag = _block.ElementAtOrDefault(_at);
-        bool hasTerms = tag >= 129 && tag <= _format switch { 3 => 131, 4 => 138, _ => 0 };
+        bool hasTerms = tag >= 129 && tag <= _format switch { 3 => 131, 4 => 138, 5 => 141, _ => 0 };
         string terms = hasTerms ? $"{Number(1):X2}{Fields(tag)}" : "";
         string name = _format == 1 ? "" : Text(64);
         byte[] transfer = _block[start.._at];

@@ -170,9 +170,9 @@ public sealed class RecoveryAdmissionTests
         Report();
         _bank.Wait(2_000);
 
-        _bank.Supply(_bank.LastView, View(seq: 0, format: 4));
+        _bank.Supply(_bank.LastView, View(seq: 0, format: 5));
 
-        Ledger.Format.Should().Be(4);
+        Ledger.Format.Should().Be(5);
     }
 
     [Fact]

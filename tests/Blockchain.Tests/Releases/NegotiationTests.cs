@@ -53,7 +53,7 @@ public sealed class NegotiationTests
             .Should().Match("*version 0.10.0 is too old * reload its page*");
         (await RefusalAsync(body with { Version = "9; protocol=9; formats=1-9" })).Detail
             .Should().StartWith($"the bank's version {ProgramVersion.Current.Release} is too old for 9.");
-        (await RefusalAsync(body with { Version = "9; protocol=7; formats=1-9" })).Status.Should().Be(403);
+        (await RefusalAsync(body with { Version = "9; protocol=8; formats=1-9" })).Status.Should().Be(403);
         (await RefusalAsync(body with { VersionSignature = null })).Status.Should().Be(403);
         (await RefusalAsync(body with { Version = "new" })).Status.Should().Be(400);
 

@@ -1,4 +1,5 @@
 using Blockchain.Client.Hosting;
+using Blockchain.Infrastructure.Http;
 using Blockchain.Tests.Client;
 using Blockchain.Tests.Scenarios.Operations;
 
@@ -23,5 +24,22 @@ public sealed class ReleasedHoldTests
         (await dora.ScriptAsync("queue")).Should().Contain("dora pays alice 3.09: HELD");
         (await dora.ScriptAsync("owed")).Should().Contain("dora-unpaid").And.NotContain("dora-forgiven");
         (await site.BalancesAsync()).Should().Be("alice 11.30, dora 8.80, omar 11.50, tara 8.40");
+    }
+
+    [Theory]
+    [InlineData("", 0)]
+    [InlineData("collect --owed", 1)]
+    public async Task What_was_forgiven_in_the_folder_is_recorded_in_the_chain(string command, int exit)
+    {
+        await using Site site = new();
+        Release.Unpack("tab.tar.gz", site.Data);
+        await site.StartBankAsync();
+        ClientHost dora = await site.MemberAsync("dora");
+
+        await dora.ScriptAsync(command, exit);
+
+        await SmallNetwork.UntilAsync(dora, own => own.Ledger.FindPaid(own.Id, "dora-forgiven") is not null);
+        (await site.Bank.Service.ReadAsync(bank => OwedRow.All(bank.Ledger, _ => true), default))
+            .Select(row => row.Key).Should().Contain("dora-unpaid").And.NotContain("dora-forgiven");
     }
 }

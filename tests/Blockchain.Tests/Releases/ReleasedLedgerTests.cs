@@ -198,7 +198,7 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
 
         static async Task SubmitAsync(ClientHost client, Transfer order)
         {
-            await SmallNetwork.UntilAsync(client, process => process.Ledger.Format == Block.MandateFormat);
+            await SmallNetwork.UntilAsync(client, process => process.Ledger.Format == Block.NewestFormat);
             SubmitResult result = await client.Service.SubmitAsync(order);
             result.Fault.Should().BeNull();
             (await result.Settled.WaitAsync(SmallNetwork.Patience)).Block.Outcome.Should().Be(Outcome.Success);

@@ -131,6 +131,13 @@ public abstract class ReleasedMandateTests(string version) : IAsyncLifetime
             {
                 ClientHost client = await _network.MemberAsync(name);
                 (client.Session.Owed!.DismissedBefore > 0).Should().Be(name == "carol");
+                if (name == "pia")
+                {
+                    // alice has forgiven her, which her client now records for everyone.
+                    await SmallNetwork.UntilAsync(client, own => own.Ledger.FindPaid(1, "trip:pia:1") is not null);
+                    expected!["claims"] = new JsonArray();
+                }
+
                 JsonNode found = await RunAsync(client, "owed");
                 foreach (JsonNode? row in found["owed"]!.AsArray().Concat(found["claims"]!.AsArray()))
                 {

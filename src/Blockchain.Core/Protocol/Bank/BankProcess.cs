@@ -48,7 +48,11 @@ public sealed class BankProcess
         _clock = new BookingClock(state.Ledger, _roster.IsConnected);
         _clockWarnings = new ClockWarnings(_clock, state.Ledger);
         SuspensionRules suspensions = new(state.Ledger, _gate);
-        BankLedger writer = new(state.Ledger, _log.Read, rules) { Veto = suspensions.Check };
+        BankLedger writer = new(state.Ledger, _log.Read, rules)
+        {
+            Veto = suspensions.Check,
+            HasSuspendedPayer = suspensions.HasSuspendedPayer,
+        };
         JoinCoalescer coalescer = new();
         _views = new ViewPublisher(_context, _roster, _log, coalescer);
         _followers = new FollowerFeed(_context, _roster, _log, _views);
@@ -61,8 +65,7 @@ public sealed class BankProcess
         _reception = new Reception(
             _context, _roster, _joins, joinRules, _reconciliation, _log, _clock, coalescer, _views, _membership,
             _followers, _line, suspensions);
-        _sequencer = new Sequencer(
-            _context, _roster, _gate, _log, writer, _clock, _membership, _line, suspensions, rules);
+        _sequencer = new Sequencer(_context, _roster, _gate, _log, writer, _clock, _membership, _line, rules);
         _challenges = new ChallengeRelay(_context, _roster, _gate);
     }
 

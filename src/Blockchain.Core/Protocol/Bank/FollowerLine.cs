@@ -63,8 +63,6 @@ internal sealed class FollowerLine(
 
     public void OnApplied(int client, int epoch, long firstIndex) => Of(client).Serve(epoch, firstIndex);
 
-    public void OnRefused(int client) => Of(client).ForfeitTurn();
-
     /// <summary>The next view answers this join.</summary>
     public void OnAdmitted(int client, BankInput.Join join)
     {

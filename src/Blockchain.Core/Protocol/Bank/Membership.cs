@@ -135,8 +135,6 @@ internal sealed class Membership(
         }
     }
 
-    public void OnCollectionRefused() => WantView("a collection was refused");
-
     public void Import(IReadOnlyList<ImportedAccount> accounts)
     {
         Invariant.Holds(gate.MayChangeView, "an import gets its view in the same step");

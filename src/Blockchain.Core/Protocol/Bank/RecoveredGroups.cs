@@ -75,7 +75,7 @@ internal sealed class RecoveredGroups(LedgerState ledger, ISignatureScheme signa
         // Another member's copy shows that a request is older than the suspension.
         return (supplier == signer || IsSuspended(supplier)) && group.Exists(block =>
             block.Movement is ({ Terms: TransferTerms.Collection } paid, Outcome.Success) && IsSuspended(paid.From))
-            ? Wording.Of(Refusal.PayerSuspended)
+            ? "it collects from a suspended account"
             : null;
 
         bool IsSuspended(int client) => ledger.Find(client) is { } account && policy.IsSuspended(account);

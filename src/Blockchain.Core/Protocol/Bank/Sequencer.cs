@@ -7,7 +7,7 @@ namespace Blockchain.Core.Protocol.Bank;
 /// <summary>Appends members' requests (the apply rule) and the operator's orders to the ledger.</summary>
 internal sealed class Sequencer(
     BankContext context, Roster roster, WriteGate gate, CommitLog log, BankLedger writer, BookingClock clock,
-    Membership membership, FollowerLine line, SuspensionRules suspensions, ProtocolRules rules)
+    Membership membership, FollowerLine line, ProtocolRules rules)
 {
     private readonly HeldRequests _held = new(context.Ledger);
 
@@ -163,17 +163,6 @@ internal sealed class Sequencer(
 
     private void Refuse(int client, Token token, Refusal reason)
     {
-        if (reason == Refusal.PayerSuspended)
-        {
-            line.OnRefused(client);
-
-            // The list may have been lost, and the client needs it to tell which transfers are meant.
-            context.Send(client, suspensions.Describe());
-
-            // The client believes the refusal only when the chain shows that its request is void.
-            membership.OnCollectionRefused();
-        }
-
         context.Send(client, new FromBank.Refused(token, reason));
         context.Tell(new BankEvent.Refused(client, token, reason));
     }

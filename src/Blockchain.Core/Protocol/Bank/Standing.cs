@@ -110,9 +110,6 @@ internal sealed class Standing(bool isInView)
         Update();
     }
 
-    /// <summary>The bank has refused its request, which it will not repeat in this view.</summary>
-    public void ForfeitTurn() => AwaitsTurn = false;
-
     private static bool IsAllowed(FollowerState from, FollowerState to) => from == to || from switch
     {
         FollowerState.Away or FollowerState.Following => to is not (FollowerState.Seated or FollowerState.Served),

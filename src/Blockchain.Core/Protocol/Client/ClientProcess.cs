@@ -131,7 +131,7 @@ public sealed class ClientProcess
     public IEnumerable<Transfer> AboutToBeHeld => _intake.AboutToBeHeld;
 
     /// <summary>The accounts that the bank last reported as suspended.</summary>
-    public IReadOnlyList<int> Suspended => _intake.Suspended;
+    public IReadOnlyList<int> Suspended { get; private set; } = [];
 
     /// <summary>Whether the client is inside the critical section.</summary>
     public bool InCriticalSection => Session?.Own is { HasEntered: true };
@@ -190,7 +190,8 @@ public sealed class ClientProcess
     public HoldState HoldOf(TransferId id) => _intake.HoldOf(id);
 
     /// <summary>Whether a transfer collects from an account that the bank last reported as suspended.</summary>
-    public bool HasSuspendedPayer(Transfer transfer) => _intake.HasSuspendedPayer(transfer);
+    public bool HasSuspendedPayer(Transfer transfer) =>
+        transfer.Terms is TransferTerms.Collection && Suspended.Contains(transfer.From);
 
     /// <summary>Which of Lamport's conditions the own request still waits for.</summary>
     public WhyReport Why()
@@ -270,7 +271,7 @@ public sealed class ClientProcess
                 Session?.Links.DelayMs = delay.DelayMs;
                 break;
             case ClientInput.BankConnected:
-                _intake.Suspended = [];
+                Suspended = [];
                 _frames.OnBankConnected();
                 _pipelining.OnBankConnected();
                 _bank.OnConnected();
@@ -388,10 +389,6 @@ public sealed class ClientProcess
                 // A later view exists, which will void the request.
                 _bank.SendHeartbeat();
                 break;
-            case FromBank.Refused { Reason: Refusal.PayerSuspended }:
-                _intake.OnPayerSuspended(Session!.Epoch, Session.Own!.Transfers);
-                Session.OnRefused(Refusal.PayerSuspended);
-                break;
             case FromBank.Refused refused:
                 Session!.OnRefused(refused.Reason);
                 break;
@@ -415,7 +412,7 @@ public sealed class ClientProcess
                 _crossCheck.OnAttestation(attested.From, attested.Attestation);
                 break;
             case FromBank.Suspended suspended:
-                _intake.Suspended = suspended.Accounts;
+                Suspended = suspended.Accounts;
                 break;
             case FromBank.Query:
                 // The host answers queries.
@@ -456,7 +453,6 @@ public sealed class ClientProcess
     /// <summary>What any input may have made possible.</summary>
     private void Advance()
     {
-        _intake.DropRefused();
         if (_context.State.Follows)
         {
             AdvanceFollower();

@@ -197,13 +197,6 @@ internal sealed class LockSession(
             return;
         }
 
-        if (reason == Refusal.PayerSuspended)
-        {
-            // Its transfers wait for the view with which the bank voids it.
-            Release(own, null);
-            return;
-        }
-
         replica.Alarm(new Evidence(
             replica.Chain.SettledCount, context.Ledger.Head, default, null,
             $"the bank permanently refused request {own.Token}: {reason}"));

@@ -9,9 +9,6 @@ internal sealed class TransferIntake
 {
     private readonly ClientContext _context;
 
-    // Collections that the bank has refused, with the view of their request.
-    private readonly Dictionary<TransferId, int> _refusedIn = [];
-
     // Why each transfer is given up, until its removal is on disk.
     private readonly Dictionary<TransferId, SubmitFault> _erasing = [];
     private readonly OrderedDictionary<TransferId, Transfer> _held = [];
@@ -36,9 +33,6 @@ internal sealed class TransferIntake
 
     /// <summary>The transfers that are accepted and not settled.</summary>
     public IntentBook Intents { get; } = new();
-
-    /// <summary>The accounts that the bank last reported as suspended.</summary>
-    public IReadOnlyList<int> Suspended { get; set; } = [];
 
     /// <inheritdoc cref="ClientProcess.Held"/>
     public IReadOnlyCollection<Transfer> Held => [.. _held.Values];
@@ -151,32 +145,6 @@ internal sealed class TransferIntake
         IReadOnlyList<TransferId> ids = Cancellable(id);
         Erase(ids, SubmitFault.Cancelled);
         return ids;
-    }
-
-    public bool HasSuspendedPayer(Transfer transfer) =>
-        transfer.Terms is TransferTerms.Collection && Suspended.Contains(transfer.From);
-
-    /// <summary>Notes the collections for which the bank has refused a request.</summary>
-    public void OnPayerSuspended(int epoch, IReadOnlyList<Transfer> request)
-    {
-        foreach (Transfer collection in request.Where(HasSuspendedPayer))
-        {
-            _refusedIn[collection.Id] = epoch;
-        }
-    }
-
-    /// <summary>Gives them up once the chain has a later view. Until then the bank could still use the signed request,
-    /// whatever it has said.</summary>
-    public void DropRefused()
-    {
-        if (_refusedIn.Count == 0)
-        {
-            return;
-        }
-
-        TransferId[] ids = [.. _refusedIn.Where(each => each.Value < Ledger.Epoch).Select(each => each.Key)];
-        Array.ForEach(ids, id => _refusedIn.Remove(id));
-        Erase(Array.FindAll(ids, Intents.Contains), SubmitFault.PayerSuspended);
     }
 
     public void OnErased(IReadOnlyList<TransferId> ids)
@@ -305,7 +273,6 @@ internal sealed class TransferIntake
         _ when !Fits(submit.Memo, Limits.MemoCharacters) || !Fits(submit.PaymentKey, Limits.PaymentKeyCharacters)
             || submit.UnixMs < 0 => SubmitFault.InvalidMemo,
         _ when Find(submit.Id) is not null || Ledger.TryFind(submit.Id, out _, out _) => SubmitFault.DuplicateId,
-        _ when HasSuspendedPayer(TransferOf(submit)) => SubmitFault.PayerSuspended,
         _ when Intents.Count >= Limits.PendingTransfers => SubmitFault.TooManyPending,
         _ => null,
     };
@@ -317,6 +284,7 @@ internal sealed class TransferIntake
     private static bool CanEncode(Setting setting) => setting.Accounts.All(id => id >= 0) && setting switch
     {
         Setting.Allow allow => allow.Amount.Minor >= 0,
+        Setting.EndClaim end => end.Amount.Minor >= 0,
         Setting.Guardians { Threshold: var threshold, Members.Length: var count } =>
             threshold is >= 0 and <= Limits.Guardians && count <= Limits.Guardians,
         Setting.DisplayName name => Fits(name.Text, Limits.DisplayNameCharacters),

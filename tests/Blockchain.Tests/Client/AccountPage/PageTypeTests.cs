@@ -22,6 +22,7 @@ public sealed partial class PageTypeTests
         ["Payment"] = typeof(Payment),
         ["Mandate"] = typeof(AccountMandate),
         ["List"] = typeof(ListAnswer),
+        ["Asked"] = typeof(Asked),
         ["AlgorithmState"] = typeof(AlgorithmState),
         ["ClassState"] = typeof(ClassState),
     };

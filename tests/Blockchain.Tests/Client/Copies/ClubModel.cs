@@ -45,6 +45,8 @@ internal sealed class ClubModel
             case Setting.Allow allow:
                 _mandates.Allow(from, Names[allow.Collector], allow.Amount.Minor / 100m);
                 return true;
+            case Setting.EndClaim:
+                return _unpaid.Remove(key);
             case Setting:
                 return true;
             case TransferTerms.Collection when _mandates.Collect(from, to, amount):

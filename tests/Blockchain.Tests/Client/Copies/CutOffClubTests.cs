@@ -84,7 +84,10 @@ public sealed class CutOffClubTests : IAsyncLifetime
     [Fact]
     public async Task A_strict_retry_needs_no_bank_if_nothing_is_owed()
     {
-        await _club.ScriptAsync("owed forgive ann-may; owed forgive bob-may");
+        _proxy.Refuse(false);
+        await _club.ScriptAsync("owed forgive ann-may; owed paid bob-may");
+        _proxy.Refuse(true);
+        _proxy.Cut();
 
         (await _club.ScriptAsync("collect --owed")).Should().ContainAll(OwedText.Nothing, "local copy");
     }
@@ -92,16 +95,16 @@ public sealed class CutOffClubTests : IAsyncLifetime
     [Fact]
     public async Task A_strict_retry_chooses_its_rows_after_it_has_waited()
     {
+        await _bob.ScriptAsync("owed pay club bob-may --allow-similar");
         (BatchOrder? order, CopyState copy) =
             await _club.Application.RunAsync(Requirement.Retry, default, PlanAsync, _ => null);
 
-        order!.Rows.Select(row => row.Order!.Key).Should().Equal("bob-may");
+        order!.Rows.Select(row => row.Order!.Key).Should().Equal("ann-may");
         copy.Should().Be(CopyState.Current);
 
         async Task<BatchOrder?> PlanAsync(Operation op)
         {
             Task<BatchOrder?> planning = op.PlanRetryAsync(key: null, dryRun: false, isStrict: true);
-            await op.Owed.ForgiveAsync("ann-may");
             _proxy.Refuse(false);
             return await planning;
         }

@@ -49,6 +49,7 @@ internal sealed record Request(Adapter Adapter, string Text)
         "GET /owed", "GET /mandate", "GET /statement", "GET /statement?format=csv", "GET /history",
         "GET /transfers?key=big", "GET /transfers?key=0017", $"GET /transfers/{ClubRun.Gift}", "GET /transfers/held",
         $"DELETE /transfers/{ClubRun.Gift}", "DELETE /owed/notices", "POST /owed/forgive {'row':'ann-may'}",
+        "POST /owed/paid {'row':'ann-may'}", "POST /owed/pay {'collector':'cy','row':'none'}",
         "POST /transfers {'to':'cy','amount':'11','key':'big'}", "POST /withdrawals {'amount':'1','key':'out'}",
         "POST /transfers {'to':'cy','amount':'12','dryRun':true}",
         $"POST /refunds {{'original':'{ClubRun.Gift}','amount':'1','key':'back'}}",

@@ -133,9 +133,8 @@ public sealed class BankLedgerTests
         string source = File.ReadAllText(
             Repository.PathOf("tests", "Blockchain.Tests", "Core", "Ledger", "BankLedgerTests.cs"));
 
-        // A bank that recovers refuses before its rules are asked. BookkeepingRuleTests covers malformed requests,
-        // and SuspensionTests the operator's veto.
-        Enum.GetValues<Refusal>().Except([Refusal.Recovering, Refusal.Malformed, Refusal.PayerSuspended])
+        // A bank that recovers refuses before its rules are asked. BookkeepingRuleTests covers malformed requests.
+        Enum.GetValues<Refusal>().Except([Refusal.Recovering, Refusal.Malformed])
             .Should().AllSatisfy(refusal => source.Should().Contain($" {refusal}\")]"));
     }
 

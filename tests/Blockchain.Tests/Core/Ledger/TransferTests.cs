@@ -86,11 +86,11 @@ public sealed class TransferTests
     {
         Action reading = () =>
         {
-            CanonicalReader reader = new([15]);
+            CanonicalReader reader = new([17]);
             Outcomes.Read(ref reader);
         };
 
-        reading.Should().Throw<FormatFaultException>().WithMessage("15 is not a valid transfer outcome*");
+        reading.Should().Throw<FormatFaultException>().WithMessage("17 is not a valid transfer outcome*");
     }
 
     [Fact]

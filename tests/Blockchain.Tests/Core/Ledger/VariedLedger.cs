@@ -4,7 +4,7 @@ using Blockchain.Core.Ledger;
 
 namespace Blockchain.Tests.Core.Ledger;
 
-/// <summary>A random, unsigned ledger in format 4, with every kind of block and of transfer.</summary>
+/// <summary>A random, unsigned ledger in the newest format, with every kind of block and of transfer.</summary>
 internal sealed class VariedLedger(int seed, int length)
 {
     private const int Regulars = 3;
@@ -66,7 +66,7 @@ internal sealed class VariedLedger(int seed, int length)
         BlockKey place = new(token, changes.Length);
         Append(new Block.View(_state.Epoch + 1, place, _nowMs, members, LedgerScript.KeyOf("bank"))
         {
-            Format = Block.MandateFormat,
+            Format = Block.NewestFormat,
         });
     }
 
@@ -82,7 +82,7 @@ internal sealed class VariedLedger(int seed, int length)
         Token token = new(_state.LastKey.Token.Clock + 1, signer);
         Array.ForEach(
             Block.Payment.OfRequest(
-                _state.Epoch, token, transfers, _state.Preview(transfers), default, _nowMs, Block.MandateFormat),
+                _state.Epoch, token, transfers, _state.Preview(transfers), default, _nowMs, Block.NewestFormat),
             Append);
     }
 
@@ -93,8 +93,16 @@ internal sealed class VariedLedger(int seed, int length)
         Transfer setting = plain with { To = Limits.Bank, Amount = Money.Zero };
         Transfer credit = _moved.FindLast(each => each.To == signer) ?? plain;
         TransferId deposit = _moved.FindLast(each => (each.From, each.To) == (Limits.Bank, other))?.Id ?? default;
-        return _random.Next(12) switch
+        Transfer? due = ClaimOn(signer, other), owed = ClaimOn(other, signer);
+        return _random.Next(15) switch
         {
+            12 or 13 when due is not null =>
+                plain with { Amount = due.Amount, Terms = new TransferTerms.ClaimPayment(due.PaymentKey) },
+            14 when owed is not null => setting with
+            {
+                PaymentKey = owed.PaymentKey,
+                Terms = new Setting.EndClaim(other, owed.Amount, IsPaid: _random.Next(2) == 0),
+            },
             0 => plain with { To = Limits.Bank, Terms = new TransferTerms.Withdrawal() },
             1 when credit.From == Limits.Bank =>
                 plain with { To = Limits.Bank, Terms = new TransferTerms.Correction(credit.Id, signer) },
@@ -109,24 +117,28 @@ internal sealed class VariedLedger(int seed, int length)
         };
     }
 
+    private Transfer? ClaimOn(int payer, int collector) =>
+        _state.Collections.FindHistory(payer, collector)?.Failures.FirstOrDefault()?.Transfer;
+
     private Block.Open Open(BlockKey place, int deposit) =>
         new(_state.Epoch, place, _nowMs, Next, $"member-{Next}", new Money(100 * deposit), NewKey())
         {
-            Format = Block.MandateFormat,
+            Format = Block.NewestFormat,
         };
 
     private ImportBlock Import(BlockKey place, int account) => new(
         _state.Epoch, place, _nowMs, new OpeningTerms(account, Amount(), Amount(), "María", new(1, [1]), null),
-        default);
+        default)
+    { Format = Block.NewestFormat };
 
     private Block.KeyChange Rotate(BlockKey place, int account) =>
         new(_state.Epoch, place, _nowMs, account, NewKey(), new Signature([.. new byte[Signature.Size - 1], 1]))
         {
-            Format = Block.MandateFormat,
+            Format = Block.NewestFormat,
         };
 
     private OperatorBlock Order(BlockKey place, OperatorOrder order) =>
-        new(_state.Epoch, place, _nowMs, order, default) { Format = Block.MandateFormat };
+        new(_state.Epoch, place, _nowMs, order, default) { Format = Block.NewestFormat };
 
     private OperatorOrder.Deposit Deposit(int account) => new(account, Amount(), NewId(), "cash", Key())
     {

@@ -62,7 +62,7 @@ public sealed class DepositListTests
                 .WithMessage("*only the date differs: 2025-12-31*");
         }
 
-        (await site.BalancesAsync(), (await site.StatusAsync()).Format).Should().Be(("ann 15.00", 4));
+        (await site.BalancesAsync(), (await site.StatusAsync()).Format).Should().Be(("ann 15.00", 5));
 
         async Task<BookingDto> DepositAsync(string options) =>
             (BookingDto)(await site.AdminAsync(["deposit", "ann", "5", "--key", "k", .. options.Split(' ')])).Json;

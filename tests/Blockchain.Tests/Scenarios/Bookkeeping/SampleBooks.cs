@@ -47,10 +47,12 @@ internal sealed class SampleBooks
     }
 
     /// <summary>The same ledger in format 4.</summary>
-    public static SampleBooks InFormat4()
+    public static SampleBooks InFormat4() => InFormat(Block.MandateFormat);
+
+    public static SampleBooks InFormat(byte format)
     {
         SampleBooks books = new(upgrade: false);
-        books.Bank.Upgrade(Block.MandateFormat);
+        books.Bank.Upgrade(format);
         books.Order(null);
         return books;
     }
@@ -71,6 +73,17 @@ internal sealed class SampleBooks
 
     public Transfer Collection(int from, int to, long minor, string key = "") =>
         Plain(from, to, minor, key) with { Terms = new TransferTerms.Collection() };
+
+    public Transfer PayClaim(Transfer claim, string key = "") =>
+        Plain(claim.From, claim.To, claim.Amount.Minor, key) with
+        {
+            Terms = new TransferTerms.ClaimPayment(claim.PaymentKey),
+        };
+
+    public Transfer EndClaim(Transfer claim, bool isPaid = false) =>
+        Set(claim.To, new Setting.EndClaim(claim.From, claim.Amount, isPaid), claim.PaymentKey);
+
+    public Transfer Again(Transfer transfer) => transfer with { Id = new TransferId(++_ids) };
 
     public Transfer Correction(TransferId deposit, int from, int signer, long minor, string key = "") =>
         Plain(from, 0, minor, key) with { Terms = new TransferTerms.Correction(deposit, signer) };

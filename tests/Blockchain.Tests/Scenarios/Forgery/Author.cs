@@ -85,7 +85,8 @@ internal sealed class Author(Random random, IReadOnlyList<KeyPair> keys)
 
         OpeningTerms terms = new(id, Amount(20), Amount(20), "María", Setting.Guardians.None, null);
         Signature signature = Sign(key, terms.Digest(state.LedgerId));
-        return [open, new ImportBlock(state.Epoch, new BlockKey(place.Token, 1), now, terms, signature)];
+        BlockKey second = new(place.Token, 1);
+        return [open, new ImportBlock(state.Epoch, second, now, terms, signature) { Format = format }];
     }
 
     private Block.KeyChange Rotate(LedgerState state, Account owner, byte format, long now, PublicKey key)
@@ -132,9 +133,9 @@ internal sealed class Author(Random random, IReadOnlyList<KeyPair> keys)
         return (state.Format, random.Next(8)) switch
         {
             ( >= Block.BookkeepingFormat, 0) => plain with { To = 0, Terms = new TransferTerms.Withdrawal() },
-            (Block.MandateFormat, 1) => setting with { Terms = new Setting.Allow(other, Amount(90)) },
-            (Block.MandateFormat, 2) => setting with { Terms = new Setting.DisplayName($"name {random.Next(99)}") },
-            (Block.MandateFormat, 3) =>
+            ( >= Block.MandateFormat, 1) => setting with { Terms = new Setting.Allow(other, Amount(90)) },
+            ( >= Block.MandateFormat, 2) => setting with { Terms = new Setting.DisplayName($"name {random.Next(99)}") },
+            ( >= Block.MandateFormat, 3) =>
                 plain with { From = other, To = signer, Terms = new TransferTerms.Collection() },
             _ => plain,
         };

@@ -71,7 +71,7 @@ internal sealed class Forger
     private string Insert(int at)
     {
         LedgerState state = LedgerFile.Replay(_blocks.Take(at));
-        byte format = (byte)_random.Next(1, Block.MandateFormat + 1);
+        byte format = (byte)_random.Next(1, Block.NewestFormat + 1);
         Block[] added = [.. Enumerable.Range(0, _random.Next(1, 4)).SelectMany(_ => _author.Write(state, format))];
         added = _random.Next(3) == 0 ? added[..^1] : added;
         _blocks.InsertRange(at, added);

@@ -6,7 +6,7 @@ namespace Blockchain.Tests.Scenarios.Mandates;
 
 public sealed class EvaluatorTests
 {
-    private readonly SampleBooks _books = SampleBooks.InFormat4();
+    private readonly SampleBooks _books = SampleBooks.InFormat(Block.NewestFormat);
     private readonly Random _random = new(41);
     private readonly List<OperatorOrder.Deposit> _deposits = [];
     private readonly List<Transfer> _drawn = [];
@@ -16,7 +16,7 @@ public sealed class EvaluatorTests
     {
         LedgerState state = _books.State;
         PublicKey key = _books.NewKey();
-        for (int request = 0; request < 150; request++)
+        for (int request = 0; request < 300; request++)
         {
             int signer = _random.Next(1, 4);
             if (request % 15 == 0)
@@ -26,10 +26,11 @@ public sealed class EvaluatorTests
             }
 
             Transfer[] rows = [.. Enumerable.Range(0, _random.Next(1, 25)).Select(_ => Draw(signer, key))];
-            Outcome[] whole = Evaluator.Evaluate(rows, state);
+            Outcome[] whole = Evaluator.Evaluate(rows, state, IsSuspended);
             foreach (Block.Payment block in _books.Forge(rows, whole).Cast<Block.Payment>())
             {
-                state.Decide(block.Transfer).Should().Be(block.Outcome, "of {0}", block.Transfer);
+                state.Decide(block.Transfer, IsSuspended(block.Key.Seq))
+                    .Should().Be(block.Outcome, "of {0}", block.Transfer);
                 state.TryAppend(block).Should().Be(LedgerFault.None);
                 _books.Blocks.Add(block);
             }
@@ -49,8 +50,12 @@ public sealed class EvaluatorTests
             .Equal(Enum.GetValues<Outcome>().Except([Outcome.AccountClosed, Outcome.BatchAborted]));
         payments.Should().Contain(block => block.Outcome == Outcome.Success && block.Operation == "CORRECTION"
             && block.Transfer.Signer != block.Transfer.From);
+        payments.Where(block => block.Outcome == Outcome.Success).Select(block => block.Operation)
+            .Should().Contain(["CLAIM_PAYMENT", "FORGIVE", "MARK_PAID"]);
         _books.Blocks.OfType<Block.KeyChange>().Should().NotBeEmpty();
     }
+
+    private static bool IsSuspended(int row) => row % 4 == 3;
 
     // Few distinct values, so that the transfers of a request often depend on each other.
     private Transfer Draw(int signer, PublicKey newKey)
@@ -59,8 +64,15 @@ public sealed class EvaluatorTests
         string key = _random.Next(4) == 0 ? $"k{(_drawn.Count / 30) + _random.Next(2)}" : "";
         OperatorOrder.Deposit deposit = _deposits[^_random.Next(1, Math.Min(3, _deposits.Count) + 1)];
         Transfer? earlier = _drawn.FindLast(each => each.To == signer && each.RefundOf is null);
-        _drawn.Add(_random.Next(14) switch
+        Transfer? claim = _drawn.FindLast(each => each is { Terms: TransferTerms.Collection, PaymentKey: not "" }
+            && (each.To == signer || each.From == signer) && _random.Next(2) == 0);
+        _drawn.Add(_random.Next(18) switch
         {
+            >= 14 when claim?.From == signer => _books.PayClaim(claim, key),
+            14 when claim is not null => _books.EndClaim(claim, isPaid: _random.Next(2) == 0),
+            15 when claim is not null => _books.Again(claim),
+            16 when _drawn.FindLast(each => each.To == signer && each.Operation == "CLAIM_PAYMENT") is { } paid =>
+                _books.Refund(paid.Id, signer, paid.From, paid.Amount.Minor),
             0 => _books.Set(signer, new Setting.Allow(other, new Money(3 * amount)), key),
             1 when _random.Next(3) == 0 => _books.Set(
                 signer, new Setting.Guardians(_random.Next(3), [.. Enumerable.Range(1, 3).Except([signer])]), key),

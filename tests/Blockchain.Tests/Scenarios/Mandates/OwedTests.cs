@@ -28,7 +28,7 @@ public sealed class OwedTests
         (await OwedAsync(club)).Should().Be("a1 4.00, a2 3.00");
         (await club.RunAsync("club", "history")).Should().Contain("ABORT", Exactly.Twice());
         (await club.RunAsync("ann", "owed")).Should().ContainAll(
-            "club could not collect 4.00 for \"March\": the allowance is missing", "claim, not a debt");
+            "club could not collect 4.00 for \"March\": the allowance is missing", "'owed pay NAME KEY'");
         (await club.RunAsync("ben", "owed")).Should().Contain("has 1.00 left, and its last collection was 2.00");
 
         await club.RunAsync("ann", "allow club 50");
@@ -53,9 +53,9 @@ public sealed class OwedTests
             (await club.RunAsync("club", retry, exit: 1)).Should().Contain("may have been paid by the transfer");
         }
 
+        byte[] backup = await ClientBackupZip.CreateAsync(club.Site.PathOf(""), "club");
         await club.RunAsync("club", "owed forgive a1; owed forgive a1");
         await club.RunAsync("club", "owed forgive a9", exit: 1);
-        byte[] backup = await ClientBackupZip.CreateAsync(club.Site.PathOf(""), "club");
         await Site.QuitAsync(club["club"]);
         Directory.Delete(club.Site.PathOf("clients/club"), recursive: true);
         await ClientBackupZip.RestoreAsync(backup, club.Site.PathOf(""));
@@ -63,8 +63,9 @@ public sealed class OwedTests
 
         (await club.RunAsync("club", $"{list}; collect --owed")).Should().ContainAll("1 FORGIVEN", "nothing is owed");
         (await club.Site.BalancesAsync()).Should().Be("club 14.00, ann 6.00, ben 10.00");
-        (await club.RunAsync("club", "collect --owed a1; collect --owed a1"))
-            .Should().ContainAll("1 SUCCESS", "1 PAID_BEFORE");
+        await club.RunAsync("club", "collect --owed a1", exit: 1);
+        (await club.RunAsync("club", "collect ann 4 March --key a1", exit: 1)).Should().Contain("was forgiven");
+        (await club.RunAsync("ann", "owed")).Should().NotContain("club");
     }
 
     [Fact]
@@ -118,8 +119,6 @@ public sealed class OwedTests
     [InlineData("t club 1", "collect ann 3 --key a", 1)]
     [InlineData("t club 2; t club 3", "collect ann 3 --key a --allow-similar", 1)]
     [InlineData("t club 1; t club 2; t club 1", "collect ann 3 --key a --allow-similar", 1)]
-    [InlineData("t club 3", "collect ann 2 --key a --allow-similar", 1)]
-    [InlineData("t club 2", "collect ann 2 --key a --allow-similar", 1)]
     public async Task No_option_releases_a_single_retry_whose_amount_was_sent(string sent, string retry, int exit)
     {
         await using Club club = await StartAsync();
@@ -223,30 +222,76 @@ public sealed class OwedTests
     }
 
     [Fact]
-    public async Task An_edited_row_keeps_its_hold_and_says_what_it_replaces()
+    public async Task A_reused_key_is_refused_and_its_advice_replaces_the_row()
     {
         await using Club club = await StartAsync();
-        await club.RunAsync("club", List(club, "ann,2,001,\nann,30,typo,\nann,40,other,\nann,50,last,"), exit: 1);
-        await club.RunAsync("ann", "t club 2; t club 3; allow club 50");
+        await club.RunAsync("club", List(club, "ann,30,k,"), exit: 1);
+        await club.RunAsync("ann", "allow club 50");
 
-        (await club.RunAsync("club", List(club, "ann,2,1,\nann,3,typo,\nben,1,other,"), exit: 1))
-            .Should().ContainAll("2 HELD", "add --allow-similar", "SUCCESS (replaces the unpaid 40.00 from ann");
-        (await club.RunAsync("club", "t ben 1 --key last")).Should().Contain("replaces the unpaid 50.00 from ann");
-        (await club.Site.BalancesAsync()).Should().Be("club 15.00, ann 5.00, ben 10.00");
+        string[] reuses =
+        [
+            List(club, "ann,3,k,"), List(club, "ben,1,k,"), List(club, "ben,1,k", "to,amount,key", "pay"),
+            "t ben 1 --key k --yes --allow-similar", "allow ann 0 --key k", "collect ann 30 June --key k",
+        ];
+        foreach (string reuse in reuses)
+        {
+            (await club.RunAsync("club", reuse, exit: 1)).Should().Contain("belongs to the unpaid 30.00 from ann");
+        }
+
+        (await OwedAsync(club)).Should().Be("k 30.00");
+        await club.RunAsync("club", "owed forgive k; collect ann 3 --key corrected");
+        (await club.Site.BalancesAsync()).Should().Be("club 13.00, ann 7.00, ben 10.00");
+    }
+
+    [Theory]
+    [InlineData("club", "owed forgive 001", "FORGIVEN")]
+    [InlineData("club", "owed paid 001", "FORGIVEN (marked as paid)")]
+    [InlineData("ann", "owed pay club 001", "PAID_BEFORE")]
+    public async Task A_row_that_has_ended_is_not_collected_under_a_reformatted_or_derived_key(
+        string who, string ending, string status)
+    {
+        await using Club club = await StartAsync();
+        (string keyed, string derived) = (List(club, "ann,2,001,"), List(club, "ann,3", "from,amount"));
+        await club.RunAsync("club", keyed, exit: 1);
+        await club.RunAsync("club", $"{derived} --key may", exit: 1);
+        await club.RunAsync(who, $"{ending}; {ending}; {ending.Replace("001", "may:ann:1")}");
+        await club.RunAsync("ann", "allow club 50");
+        string balances = await club.Site.BalancesAsync();
+
+        (await club.RunAsync("club", $"{keyed}; {derived} --key may")).Should().Contain($"  {status}", AtLeast.Twice());
+        (await club.RunAsync("club", List(club, "ann,2,1,"), exit: 1)).Should().Contain("1 HELD");
+        await club.RunAsync("club", $"{derived} --key May", exit: 1);
+
+        (await club.Site.BalancesAsync()).Should().Be(balances);
     }
 
     [Fact]
-    public async Task A_row_collected_under_a_retyped_key_is_held_and_a_payment_names_the_row_that_it_replaces()
+    public async Task A_payer_who_has_sent_money_since_is_asked_first_and_a_list_still_names_them()
     {
         await using Club club = await StartAsync();
-        await club.RunAsync("club", List(club, "ann,2,Dues-1,\nann,30,7,"), exit: 1);
+        string list = List(club, "ann,4,a,");
+        await club.RunAsync("club", list, exit: 1);
+        await club.RunAsync("ann", "t club 0.50 seeds");
+
+        (await club.RunAsync("club", list, exit: 1)).Should().Contain("ann still owes 4.00: money was sent since");
+        (await club.RunAsync("ann", "owed pay club a", exit: 1))
+            .Should().ContainAll("sent club 0.50", "--allow-similar");
+        await club.RunAsync("ben", "owed pay club a", exit: 1);
+        await club.RunAsync("ann", "owed pay club a --allow-similar");
+
+        (await club.RunAsync("club", "collect ann 4 --key a")).Should().Contain("paid before");
+        (await club.Site.BalancesAsync()).Should().Be("club 14.50, ann 5.50, ben 10.00");
+    }
+
+    [Fact]
+    public async Task A_row_collected_under_a_retyped_key_is_held()
+    {
+        await using Club club = await StartAsync();
+        await club.RunAsync("club", List(club, "ann,2,Dues-1,"), exit: 1);
         await club.RunAsync("ann", "allow club 50");
 
         (await club.RunAsync("club", "collect ann 2 --key dues-1; collect --owed", exit: 1))
-            .Should().ContainAll("resembles that of the unpaid row 'Dues-1'", "line 1: it seems to repeat the row");
-        (await club.RunAsync("club", List(club, "ben,1,7", "to,amount,key", "pay")))
-            .Should().Contain("replaces the unpaid 30.00 from ann");
-        (await club.RunAsync("club", "allow ann 0 --key Dues-1")).Should().Contain("replaces the unpaid 2.00");
+            .Should().ContainAll("resembles that of the failed row 'Dues-1'", "line 1: it seems to repeat the row");
     }
 
     [Fact]
@@ -296,8 +341,8 @@ public sealed class OwedTests
         (await http.PostAsJsonAsync("/owed/collect", new { key = "a1" }))
             .StatusCode.Should().Be(HttpStatusCode.BadRequest);
         (await http.PostAsJsonAsync("/owed/forgive", new { row = "a3" })).EnsureSuccessStatusCode();
-        (await CollectAsync(new { dryRun = true })).Should().Equal("HELD", "HELD", "HELD");
-        (await CollectAsync(new { strict = false })).Should().Equal("HELD", "SUCCESS", "HELD");
+        (await CollectAsync(new { dryRun = true })).Should().Equal("HELD", "HELD", "ABORT");
+        (await CollectAsync(new { strict = false })).Should().Equal("HELD", "SUCCESS", "ABORT");
         (await CollectAsync(new { row = "a1", dryRun = true })).Should().Equal("READY");
         (await http.GetStringAsync("/owed")).Should().Contain("a1").And.NotContainAny("a2", "a3");
         (await club.Site.BalancesAsync()).Should().Be("club 13.00, ann 7.00, ben 10.00");

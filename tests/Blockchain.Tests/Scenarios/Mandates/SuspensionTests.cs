@@ -29,42 +29,21 @@ public sealed class SuspensionTests
     private string Balances => string.Join(' ', Ledger.Accounts.Select(account => account.Balance));
 
     [Fact]
-    public void A_collection_that_is_under_way_is_refused_once_and_the_rest_of_its_request_is_paid()
+    public void A_collection_that_is_under_way_becomes_a_claim_and_the_rest_of_its_request_is_paid()
     {
-        ClientInput.Submit collection = Collection();
-        _network.Feed(2, new ClientInput.SubmitAll([Transfer(to: 3), collection]));
+        _network.Feed(2, new ClientInput.SubmitAll([Transfer(to: 3), Collection() with { PaymentKey = "dues" }]));
         Suspend("client-1");
 
         _network.RunFor(3_000);
-        _network.Feed(2, new ClientInput.IntentsErased([collection.Id]));
 
         Balances.Should().Be("10.00 9.00 11.00");
-        _network.Clients[1].Happened<ClientEvent.Refused>().Should().ContainSingle();
-        _network.Clients[1].Happened<ClientEvent.Rejected>()
-            .Should().Equal(new ClientEvent.Rejected(collection.Id, SubmitFault.PayerSuspended));
-        _network.Clients[1].Intents.Should().BeEmpty();
-        _network[2].Phase.Should().Be(ClientPhase.Member);
+        _network.Clients[1].Happened<ClientEvent.Settled>().Select(each => each.Block.Outcome)
+            .Should().Equal(Outcome.Success, Outcome.PayerSuspended);
+        _network[3].Ledger.Collections.FindFailure(2, "dues").Should().NotBeNull();
     }
 
     [Fact]
-    public void A_bank_that_claims_to_refuse_a_collection_and_pays_it_is_not_believed()
-    {
-        ClientInput.Submit collection = Collection();
-        _network.Feed(2, collection);
-        _network.RunUntil<ToBank.Apply>(2, Limits.Bank);
-        Token token = ((ToBank.Apply)_network.Find<ToBank.Apply>(2, Limits.Bank).Message).Request.Token;
-
-        _network.Feed(2, new ClientInput.FromBank(new FromBank.Suspended([1])));
-        _network.Feed(2, new ClientInput.FromBank(new FromBank.Refused(token, Refusal.PayerSuspended)));
-        _network.RunFor(2_000);
-
-        _network.Clients[1].Happened<ClientEvent.Settled>().Should()
-            .ContainSingle(settled => settled.Block.Transfer.Id == collection.Id);
-        Balances.Should().Be("9.00 11.00 10.00");
-    }
-
-    [Fact]
-    public void A_late_copy_of_a_refused_request_is_not_applied_after_the_payer_is_resumed()
+    public void A_late_copy_of_its_request_is_not_applied_after_the_payer_is_resumed()
     {
         _network.Feed(2, Collection());
         Suspend("client-1");
@@ -169,13 +148,13 @@ public sealed class SuspensionTests
 
         foreach (string command in new[] { "collect ann 1", "collect ann 1 --dry-run", $"{list} --dry-run", list })
         {
-            (await club.RunAsync("club", command, exit: 1)).Should().Contain("suspended the payer's account", command);
+            (await club.RunAsync("club", command, exit: 1)).Should().Contain("PAYER_SUSPENDED", command);
         }
 
         (await club.Site.BalancesAsync()).Should().Be("club 11.00, ann 10.00, ben 9.00");
         await club.Site.AdminAsync("resume", "ann");
         await SmallNetwork.UntilAsync(club["club"], process => process.Suspended.Count == 0);
-        await club.RunAsync("club", list);
+        await club.RunAsync("club", "collect --owed");
         (await club.Site.BalancesAsync()).Should().Be("club 12.00, ann 9.00, ben 9.00");
     }
 
@@ -183,7 +162,7 @@ public sealed class SuspensionTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_script_is_told_of_a_pending_collection_that_the_bank_refuses(bool isFromEarlierRun)
+    public async Task A_script_is_told_of_a_pending_collection_whose_payer_is_suspended(bool isFromEarlierRun)
     {
         await using Club club = await Club.StartAsync("club", "ann");
         await club.RunAsync("ann", "allow club 5");
@@ -208,7 +187,7 @@ public sealed class SuspensionTests
             await club.Site.AdminAsync("suspend", "ann");
         }
 
-        (await script.WaitAsync(SmallNetwork.Patience)).Should().Contain("suspended the payer's account");
+        (await script.WaitAsync(SmallNetwork.Patience)).Should().Contain("PAYER_SUSPENDED");
         await club.RunAsync("club", "t ann 2");
         (await club.Site.BalancesAsync()).Should().Be("club 8.00, ann 12.00");
     }
