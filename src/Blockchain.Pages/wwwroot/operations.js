@@ -8,7 +8,7 @@ import { list } from "./dom.js";
  * @typedef {{ index: number, kind: string, amount: string, timestamp: string, from: number, to: number,
  *     booked?: string, valueDate?: string, status?: string, reason?: string, memo?: string, withdrawal?: boolean,
  *     refundOf?: string, batch?: string, collection?: boolean, correctionOf?: string, creditLimit?: string,
- *     setting?: Setting, settings?: Setting[] }} Block
+ *     paysClaim?: string, setting?: Setting, settings?: Setting[] }} Block
  */
 
 /** How many digits of a key or an ID are shown. */
@@ -39,6 +39,7 @@ export function operationOf(block, name) {
         default:
             return block.setting ? describeSetting(block.setting, name)
                 : block.collection ? "collection"
+                : block.paysClaim !== undefined ? "payment of a claim"
                 : block.correctionOf ? "correction"
                 : block.withdrawal ? "withdrawal"
                 : block.refundOf ? "refund"
@@ -64,6 +65,10 @@ function describeSetting({ type, account, amount, threshold, guardians, text, pu
             return `approves key ${publicKey.slice(0, PREFIX)}… for ${name(account)}`;
         case "APPROVE_CORRECTION":
             return `approves correcting deposit ${deposit.slice(0, PREFIX)}… of ${name(account)} to ${amount}`;
+        case "FORGIVE":
+            return `forgives ${name(account)} ${amount}`;
+        case "MARK_PAID":
+            return `marks ${amount} from ${name(account)} as paid`;
         default:
             return type;
     }

@@ -22,18 +22,22 @@ public sealed class OwedPageTests(Chromium browser)
         await page.PressAsync("Record as unpaid");
 
         await using Visit bob = await Visit.AsAsync(browser, club, "bob");
-        await bob.SeeAsync("club could not collect 25.00 (<b>Dues</b>): there is not enough money");
+        await bob.SeeAsync("club asks for 25.00: <b>Dues</b>");
         await bob.CheckAsync("owed-notice");
-        await bob.PressAsync("Dismiss");
-        await bob.Page.GetByText("could not collect").WaitForAsync(new() { State = WaitForSelectorState.Detached });
+        await bob.PressAsync("club asks for");
+        await bob.SeeAsync("When it was asked for, there was not enough money");
+        await bob.PressAsync("Hide these from Overview");
+        await bob.SeeAsync("stay in this list");
+        await bob.GoAsync("Overview", "Bob Stone");
+        await bob.Page.GetByText("asks for").WaitForAsync(new() { State = WaitForSelectorState.Detached });
 
         await club.RunAsync("admin", "deposit", "bob", "100");
         await club.RunAsync("admin", "deposit", "cy", "100");
-        await page.PressAsync("Unpaid collections");
+        await page.PressAsync("Who owes what");
         await page.SeeAsync("Collect up to 32.00");
         await bob.GoAsync("Allowances", "Allowances");
         await club.ActAsAsync("cy", "t club 7 cash; allow club 50");
-        await page.SeeAsync("7.00 was sent since, up to this payment, so it is held.");
+        await page.SeeAsync("7.00 was sent since, up to this payment, which may have paid it.");
         await page.Page.GetByText("Decide").Last.ClickAsync();
         await page.CheckAsync("owed");
         await page.PressAsync("Collect up to 25.00");
@@ -45,7 +49,9 @@ public sealed class OwedPageTests(Chromium browser)
         await bob.SeeAsync("Nothing more");
         await page.Page.GetByText("Decide").ClickAsync();
         await page.PressAsync("It was paid");
-        await page.SeeAsync("7.00 will not be collected from cy.");
+        await page.CheckAsync("owed-decision");
+        await page.ConfirmAsync("Who owes what");
+        await page.SeeAsync("cy no longer owes 7.00.");
         (await club.ActAsAsync("cy", "balance")).Should().Contain("93.00");
         page.ExpectNoErrors();
         bob.ExpectNoErrors();

@@ -117,7 +117,7 @@ public sealed class TabReleaseTests(Chromium browser)
 
         await tara.SeeAsync("Up to date");
         await tara.SeeAsync($"{expected["balance"]}");
-        await tara.PressAsync("See who owes");
+        await tara.PressAsync("You are owed");
         await tara.SeeAsync("31.00");
         (await tara.Page.InnerTextAsync("main")).Should().NotContain("32.00", "it was forgiven");
         await tara.Page.GotoAsync($"{site}{expected["paidRequest"]}");

@@ -5,6 +5,7 @@ import { algorithmScreen } from "./algorithm.js";
 import { allowancesScreen } from "./allowances.js";
 import { bind, get, isBound, signIn } from "./api.js";
 import { correctScreen, wardScreen } from "./approvals.js";
+import { askedScreen } from "./asked.js";
 import { classOver, classStopped, classWelcome } from "./class-join.js";
 import { classScreen } from "./class-screen.js";
 import { checkForEnd, followClass, lecture } from "./class.js";
@@ -31,6 +32,8 @@ import { requestScreen } from "./request.js";
 import { reviewScreen } from "./review.js";
 import { settingsScreen } from "./settings.js";
 import { startScreen, welcome } from "./setup.js";
+import { splitReviewScreen } from "./split-review.js";
+import { splitScreen } from "./split.js";
 import { statementScreen } from "./statement.js";
 import { tellLost, tellState } from "./status.js";
 import { recoveryScreen, stoppedScreen } from "./stopped.js";
@@ -54,6 +57,7 @@ const SCREENS = new Map(Object.entries({
     guardians: guardiansScreen, ward: wardScreen, correct: correctScreen, lists: listsScreen, settings: settingsScreen,
     start: startScreen, "new-key": newKeyScreen, owed: owedScreen, algorithm: algorithmScreen, more: moreScreen,
     accounts: accountsScreen, withdraw: withdrawScreen, request: requestScreen, "paste-request": pasteRequestScreen,
+    split: splitScreen, shares: splitReviewScreen, asked: askedScreen,
     payout: payoutScreen,
 }));
 

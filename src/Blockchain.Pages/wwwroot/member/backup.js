@@ -26,7 +26,7 @@ const explainTexts = texts => [
     texts.length > 1 && note("warn", "Your key is being replaced, so keep both texts. One of them will work."),
     texts.map((text, index) => textBox(text, texts.length > 1 ? `Recovery text ${index + 1}` : "Recovery text")),
     hint("Copy it into a password manager. It holds only your key. Your balance and history come from the bank, so "
-        + "restoring needs the bank. It lacks pending payments, and your marks on unpaid collections."),
+        + "restoring needs the bank. It lacks pending payments."),
 ];
 
 /** @param {Source} source @param {...unknown} more Beside the button. */

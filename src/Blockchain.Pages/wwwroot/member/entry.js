@@ -7,7 +7,7 @@ import { day, entryAt } from "./history.js";
 import { preview } from "./order.js";
 import { action, amountIn, amountInput, facts, field, form, hint, input, link, note, page, section } from "./parts.js";
 import { review } from "./review.js";
-import { amount, effect, kind, quoted, reason, subject, verbatim, when } from "./words.js";
+import { amount, amountOwed, effect, isAsking, kind, quoted, reason, subject, verbatim, when } from "./words.js";
 
 /** @param {import("./types.js").Entry} entry */
 const describe = entry => `${kind(entry.kind)} of ${amount(entry.amount.replace("-", ""))} on ${when(entry.unixMs)}`;
@@ -27,11 +27,15 @@ function refund(open, entry, refundable) {
                 ["To", entry.other ? [entry.other] : ""], ["Amount", amount(body.amount)], ["Memo", body.memo],
                 ["For", describe(entry)],
             ],
+            caution: entry.kind === "CLAIM_PAYMENT" && body.amount === refundable
+                ? "After a full refund, it is owed again. If it is not due, forgive it under Who owes what."
+                : undefined,
         });
     }
     return section(entry.other ? "Refund" : "Give back a wrong deposit", cents(refundable) === 0n
         ? hint("All of it has been given back.")
-        : form([field("Amount", sum, `Up to ${amount(refundable)}`), field("Memo (optional)", memo)], "Review", submit));
+        : form([field("Amount", sum, `Up to ${amount(refundable)}`), field("Memo (optional)", memo)], "Review",
+            submit));
 }
 
 /** @param {import("./types.js").Open} open @param {string} block
@@ -48,10 +52,13 @@ export async function entryScreen(open, block, reference) {
     const receipt = async () => download(`receipt-${block}.json`, await send(`/page/receipts/${entry.id}`));
     return {
         element: page(subject(entry),
-            entry.reason && note("bad", `Not paid: ${reason(entry.reason)}. No money has moved.`),
+            isAsking(entry) ? note("plain", "This asked for the money, and moved none. ",
+                isOwn && h("a", { href: "#/owed" }, "See what is still owed"))
+                : entry.reason && note("bad", `Not paid: ${reason(entry.reason)}. No money has moved.`),
             facts([
                 ["Account", !isOwn && verbatim(account)],
-                ["Amount", effect(entry)], ["Balance after", entry.balance && amount(entry.balance)],
+                ["Amount", entry.ended || isAsking(entry) ? amountOwed(entry) : effect(entry)],
+                ["Balance after", entry.balance && amount(entry.balance)],
                 ["Date", when(entry.unixMs)], ["Value date", entry.valueDate && day(entry.valueDate)],
                 ["Memo", entry.memo && quoted(entry.memo)], ["Given back", entry.refunded && amount(entry.refunded)],
                 ["For", original && h("a", { href: `#/entry/${original.block}${reference ? `/${reference}` : ""}` },

@@ -5,9 +5,9 @@ import { Failure, OTHER_ACCOUNT, address, get, upload } from "./api.js";
 import { columnMenus, questionsOf } from "./columns.js";
 import { csvFile } from "./csv-file.js";
 import { lowPayersNote } from "./owed.js";
-import { field, form, hint, input, note, page, section } from "./parts.js";
+import { actions, field, form, hint, input, link, note, page, section } from "./parts.js";
 import { forgetList, watchList } from "./sent-lists.js";
-import { amount, named, quoted, reason, sentence } from "./words.js";
+import { amount, named, quoted, reason, sentence, when } from "./words.js";
 
 /** @typedef {import("./types.js").List & import("./columns.js").Sheet} List */
 
@@ -33,7 +33,7 @@ function table(rows) {
         h("span", { class: "what" }, h("b", {}, named(row.party)), row.memo && quoted(row.memo),
             h("span", { class: row.reason ? "bad" : "soft" },
                 `Line ${row.line}: ${row.reason ? `Not paid: ${reason(row.reason)}` : STATUSES[row.status]}`,
-                row.note && ` (${row.note})`)),
+                row.paidMs !== null && `, on ${when(row.paidMs)}`, row.note && ` (${row.note})`)),
         h("b", { class: "sum" }, amount(row.amount)))))),
     rows.length > shown.length && hint(`And ${count(rows.length - shown.length, "more row")}.`));
 }
@@ -143,7 +143,7 @@ export function listsScreen({ account }) {
         }
     });
     return {
-        element: page("Lists", hint("For the group's account: collect dues or pay many members at once."),
-            h("a", { href: "#/owed" }, "Unpaid collections"), chooser, result),
+        element: page("Lists", hint("Collect from or pay many members at once, from a file. Dues need no file."),
+            actions(link("#/split", "Split a bill")), chooser, result),
     };
 }

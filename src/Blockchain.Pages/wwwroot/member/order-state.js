@@ -58,8 +58,9 @@ function showResult(state, payment, isEarlier) {
     const unsettled = status === "HELD" ? "held" : "pending";
     const name = status === "HELD" || status === "PENDING" ? unsettled : "finished";
 
-    // A guardian's correction is a transfer of its own, without the draft's key.
-    const isOwnTransfer = state.draft.route === "/approvals/correction" && payment.kind === "CORRECTION";
+    // A guardian's correction is a transfer of its own, without the draft's key. So is a claim's earlier payment.
+    const isOwnTransfer = (state.draft.route === "/approvals/correction" && payment.kind === "CORRECTION")
+        || payment.kind === "CLAIM_PAYMENT";
     const changes = { status, transferId: payment.id, id: isOwnTransfer ? payment.id : state.draft.id };
     return run(enter(state, { name, payment, isEarlier }, changes), name === "held" ? "checkHeld" : null);
 }

@@ -10,9 +10,10 @@ import { entryParts, historyList } from "./history.js";
 import { host } from "./host.js";
 import { onNewBlocks } from "./ledger-watch.js";
 import { LOST, heldOutlook, outlook } from "./outlook.js";
-import { owedNotices } from "./owed.js";
+import { allowanceNotices, claimsLine } from "./owed.js";
 import { action, actions, hint, link, note, page, section } from "./parts.js";
 import { forgetList, missingLists, refreshLists } from "./sent-lists.js";
+import { splitNotices } from "./split-drafts.js";
 import { amount, named, onHere, quoted, sentence, when } from "./words.js";
 
 /** @typedef {import("./types.js").Open} Open */
@@ -76,6 +77,7 @@ function notices(open, paid) {
             ? notice("good", `Your ${describe(draft)} has gone through.`, `#/review/${draft.key}`, "See the result")
             : notice("bad", `Check whether your ${describe(draft)} went through.`, `#/review/${draft.key}`,
                 "See what happened")),
+        splitNotices(account),
         lost(account).map(lossNotice),
         missingLists(account).map(list => listNotice(account, list)),
         account.hasApprovals && notice("bad", "A guardian has approved a change to your account.", "#/guardians",
@@ -85,7 +87,7 @@ function notices(open, paid) {
         account.approvalsDue > 0 && notice("plain",
             `You are asked to approve ${count(account.approvalsDue, "request")} as a guardian.`, "#/guardians",
             "Review"),
-        owedNotices(owed),
+        allowanceNotices(owed),
         lacksBackup && !account.owner.isClosed && notice(host.isTab && !account.isRecoverable ? "warn" : "plain",
             keyRisk(account), "#/settings", "Save a backup"),
     ];
@@ -154,7 +156,7 @@ function lossWatch() {
 /** @returns {import("./types.js").Screen} */
 export function overviewScreen(/** @type {Open} */ open) {
     const balance = h("dl", { class: "card figures", "aria-live": "polite" });
-    const [attention, waits] = [h("div", { class: "stack" }), h("div", { class: "stack" })];
+    const [claims, attention, waits] = [h("div"), h("div", { class: "stack" }), h("div", { class: "stack" })];
     const outcome = h("div", { role: "status" });
     const [summary, details] = [h("summary", { class: "soft" }), h("div")];
     const confirmed = h("details", { class: "confirmation" }, summary, details);
@@ -164,14 +166,16 @@ export function overviewScreen(/** @type {Open} */ open) {
     let paid = new Set();
     const watchForResults = onNewBlocks(0, async now => paid = await findPaid(now.account));
     return {
-        element: page(named(open.account.owner), balance, attention,
-            actions(!open.account.owner.isClosed && link("#/pay", "Pay someone", true),
-                link("#/statement", "Download a statement")),
+        element: page(named(open.account.owner), balance, claims, attention,
+            actions(!open.account.owner.isClosed
+                && [link("#/pay", "Pay someone", true), link("#/split", "Split a bill")],
+            link("#/statement", "Download a statement")),
             confirmed, outcome, waits, section("History", history.element)),
         update(now) {
             watchForLosses(now);
             watchForResults(now);
             show(balance, figures(now.account));
+            show(claims, claimsLine(now.owed));
             show(attention, notices(now, paid));
             show(summary, confirmation(now));
             show(details, confirmationDetails(now));

@@ -34,7 +34,7 @@ export async function review(open, order, back) {
 }
 
 /** @param {Draft} draft */
-const isPayment = draft => ["/transfers", "/refunds", "/withdrawals"].includes(draft.route);
+const isPayment = draft => ["/transfers", "/refunds", "/withdrawals", "/owed/pay"].includes(draft.route);
 
 /** The forms that can change an order, by its route. @type {Record<string, string>} */
 const FORMS = { "/transfers": "#/pay", "/withdrawals": "#/withdraw" };
@@ -65,7 +65,7 @@ function result(draft, payment, isEarlier, refund) {
         return page(`Not ${verb}`, note("bad", cause, " No money has moved."),
             notice("plain", [unconfirmed]), summary(draft), actions(home()));
     }
-    const earlier = isRequest(draft)
+    const earlier = isRequest(draft) || draft.route === "/owed/pay"
         ? `This ${draft.payee ? "request" : "payout"} was already ${verb} from your account. It `
             + `has not been ${verb} again.`
         : `This was already ${verb}. It has not been ${verb} again. You confirmed it on `

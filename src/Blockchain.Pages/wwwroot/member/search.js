@@ -5,7 +5,8 @@ import { fold, month, subject, when } from "./words.js";
 
 /** @typedef {import("./history.js").Entry} Entry */
 
-const KINDS = ["OPEN", "DEPOSIT", "WITHDRAWAL", "CORRECTION", "REFUND", "COLLECTION", "TRANSFER"];
+const KINDS = ["OPEN", "DEPOSIT", "WITHDRAWAL", "CORRECTION", "REFUND", "COLLECTION", "TRANSFER", "FORGIVE",
+    "MARK_PAID"];
 const NOBODY = { name: "", reference: "", displayName: "", isManaged: false, isClosed: false };
 const DAY = new Intl.DateTimeFormat(undefined, { day: "numeric" });
 const FORTNIGHT_MS = 14 * 86_400_000;
@@ -20,7 +21,7 @@ function vocabulary() {
     const subjects = KINDS.flatMap(kind => ["1", "-1"].flatMap(amount => [NOBODY, null].map(other =>
         subjectText(/** @type {Entry} */ ({ kind, amount, other })))));
     const months = Array.from({ length: FORTNIGHTS }, (_, i) => month(Date.now() - i * FORTNIGHT_MS));
-    return [[...subjects, "Not paid"], months].map(words => fold(words.join(" ")));
+    return [[...subjects, "Not paid", "Asked"], months].map(words => fold(words.join(" ")));
 }
 
 /** @param {Entry} entry */

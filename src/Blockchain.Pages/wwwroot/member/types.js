@@ -5,7 +5,8 @@
  * @typedef {{ party: Party, amount: string, reasons: string[] | null }} PartyAmount
  * @typedef {{ id: string | null, unixMs: number, kind: string, other: Party | null, amount: string, memo: string,
  *     block: number | null, reason: string | null, refundable: string | null, canCancel: boolean,
- *     balance: string | null, valueDate: string | null, refunded: string | null, original: number | null }} Entry
+ *     balance: string | null, valueDate: string | null, refunded: string | null, original: number | null,
+ *     ended: string | null }} Entry
  * @typedef {{ entry: Entry, canSend: boolean, isPaid: boolean }} HeldEntry
  * @typedef {{ entries: Entry[], next: number | null, end: number }} EntryPage
  * @typedef {{ ledger: string, owner: Party, balance: string, creditLimit: string, available: string, pending: Entry[],
@@ -18,9 +19,11 @@
  *     isBankAlarmed: boolean, hasBankOtherLedger: boolean, owed: OwedNotices | null, total?: number | null,
  *     downloaded?: number, downloadFault: string | null, hasInvalidBlocks: boolean, isIncomplete: boolean }} Running
  * @typedef {{ payer: string, collector: string, amount: string, key: string, memo: string, reason: string,
- *     sentIn: number | null, sent: string | null }} OwedRow
- * @typedef {{ owedCount: number, claimCount: number, claims: OwedRow[], lowPayerCount: number,
- *     lowAllowances: { collector: string, remaining: string, last: string }[] }} OwedNotices
+ *     block: number, sentIn: number | null, sent: string | null }} OwedRow
+ * @typedef {{ owedCount: number, owedTotal: string, claimCount: number, claimTotal: string, claim: OwedRow | null,
+ *     lowPayerCount: number, lowAllowances: { collector: string, remaining: string, last: string }[] }} OwedNotices
+ * @typedef {{ name: string, memo: string, unixMs: number, count: number, owingCount: number,
+ *     shares: { party: Party, amount: string, state: string, refunded: string | null }[] }} Asked
  * @typedef {{ unixMs: number, text: string, memo: string }} RejoinEntry
  * @typedef {{ name: string, balanceBefore: string, balanceAfter: string | null, lost: RejoinEntry[],
  *     gained: RejoinEntry[], held: RejoinEntry[], warnings: string[], evidence: string }} RejoinPlan
@@ -47,7 +50,7 @@
  *     warnings: string[] | null,
  *     allowances: { payer: string, collector: string, remaining: string, collected: string }[] }} Mandate
  * @typedef {{ line: number, party: Party, amount: string, memo: string, status: string, reason: string | null,
- *     note: string | null, isSubmitted: boolean, key: string }} Row
+ *     note: string | null, isSubmitted: boolean, key: string, paidMs: number | null }} Row
  * @typedef {{ errors: string[], warnings: string[], rows: Row[], unpaid: string, owing: PartyAmount[] }} List
  * @typedef {{ index: number, block: string, timestamp: string, entry: string, status: string, previous: string,
  *     hash: string, isSettled: boolean, isLate: boolean, formerHash: string | null }} ChainRow

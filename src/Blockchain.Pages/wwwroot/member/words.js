@@ -22,6 +22,8 @@ const REASONS = {
     REFUND_EXCEEDED: "it is more than can still be refunded",
     NOT_REFUNDABLE: "this payment cannot be refunded",
     ALREADY_PAID: "it had already been paid",
+    NOT_OWED: "it has already been paid or forgiven",
+    PAYER_SUSPENDED: "the account is suspended",
     NOT_GUARDIAN: "you are not a guardian of this account",
     NOT_APPROVED: "too few guardians have approved it",
 };
@@ -35,9 +37,12 @@ const KINDS = {
     REFUND: "Refund",
     COLLECTION: "Collected",
     TRANSFER: "Payment",
+    CLAIM_PAYMENT: "Payment",
     ALLOW: "Change of an allowance",
     GUARDIANS: "Change of guardians",
     DISPLAY_NAME: "Change of display name",
+    FORGIVE: "Forgiveness",
+    MARK_PAID: "Mark as paid",
     APPROVE_KEY: "Approval of a recovery",
     APPROVE_CORRECTION: "Approval of a correction",
 };
@@ -115,13 +120,23 @@ export const namedWithState = party => h("span", {}, named(party), party.isClose
 /** @param {import("./types.js").Party[]} parties */
 export const namedList = parties => h("ul", {}, parties.map(party => h("li", {}, namedWithState(party))));
 
+/** Whether a collection has moved no money, and so has asked for it. @param {import("./types.js").Entry} entry */
+export const isAsking = ({ kind: code, reason: why }) => code === "COLLECTION"
+    && ["ALLOWANCE_EXCEEDED", "INSUFFICIENT_FUNDS", "PAYER_SUSPENDED"].includes(why ?? "");
+
+/** What an entry has asked for, forgiven or marked as paid. @param {import("./types.js").Entry} entry */
+export const amountOwed = entry => amount((entry.ended ?? entry.amount).replace("-", ""));
+
 /** What an entry is, with the other account. @param {import("./types.js").Entry} entry */
 export function subject(entry) {
-    const isDebit = cents(entry.amount) < 0n;
+    const isDebit = cents(entry.ended ?? entry.amount) < 0n;
     if (!entry.other) {
         return kind(entry.kind);
     }
     const words = entry.kind === "CORRECTION" ? "Correction of a deposit to"
+        : entry.kind === "FORGIVE" ? (isDebit ? "Forgiven by" : "Forgave")
+        : entry.kind === "MARK_PAID" ? (isDebit ? "Marked as paid by" : "Marked as paid for")
+        : isAsking(entry) ? "Asked"
         : entry.kind === "COLLECTION" ? (isDebit ? "Collected by" : "Collected from")
         : entry.kind === "REFUND" ? (isDebit ? "Refund to" : "Refund from")
         : isDebit ? "To" : "From";

@@ -1,0 +1,89 @@
+// The review of a split. It shows where each share stands, so it also tells what became of a confirmation.
+import { cents, money, sum } from "../amounts.js";
+import { count, h, show } from "../dom.js";
+import { Failure, post } from "./api.js";
+import { shareList } from "./asked.js";
+import { loader, onNewBlocks } from "./ledger-watch.js";
+import { actions, facts, form, hint, link, note, page } from "./parts.js";
+import { findSplit, saveSplit, splitNotices } from "./split-drafts.js";
+import { amount, quoted, sentence } from "./words.js";
+
+/** @typedef {import("./types.js").List & { doubts: string[] }} List */
+
+/** @type {Record<string, string>} */
+const OUTLOOKS = {
+    Ready: "Pays now, from their allowance", Pending: "Waiting for the bank", PaidBefore: "Has already paid",
+    Forgiven: "No longer owes this",
+};
+
+/** @param {import("./types.js").Row} row */
+const outlook = row => OUTLOOKS[row.status] ?? (row.isSubmitted ? "Will be asked to pay" : "Has already been asked");
+
+/** @param {import("./types.js").Open} open @param {string} name @returns {Promise<import("./types.js").Screen>} */
+export async function splitReviewScreen({ account, verified }, name) {
+    const draft = findSplit(account, name);
+    if (!draft) {
+        return { element: page("This review is no longer available", link("#/asked", "Your requests")) };
+    }
+    const { memo, shares, own } = draft;
+    const content = h("div", { class: "stack" });
+
+    /** @type {(dryRun: boolean) => Promise<List>} */
+    const run = dryRun => post("/page/split", { name, memo, shares, dryRun });
+    const isSent = () => findSplit(account, name)?.isSent;
+    const mark = (isOpen = false) => saveSplit(account, { ...draft, isSent: isOpen });
+    const load = loader(() => run(true), draw);
+
+    function finish() {
+        mark();
+        if (location.hash === `#/shares/${name}`) {
+            location.replace(`#/asked/${name}`);
+        }
+    }
+
+    async function confirm() {
+        const wasSent = isSent();
+        mark(true);
+        const done = await run(false).catch(error => {
+            if (error instanceof Failure && error.isUncertain) {
+                throw new Error("there was no answer, so this may or may not have gone through. Confirming it again "
+                    + "here is safe: nobody is asked twice.");
+            }
+            mark(wasSent);
+            throw error;
+        });
+        const isOpen = done.rows.some(row => ["Pending", "Refused", "Cancelled"].includes(row.status));
+        await (isOpen || done.errors.length > 0 ? load() : finish());
+    }
+
+    /** @param {List} list */
+    function draw({ errors, doubts, warnings, rows }) {
+        const [isDue, isPending] = [rows.some(row => row.isSubmitted), rows.some(row => row.status === "Pending")];
+        if (isSent() && errors.length === 0 && !isDue && !isPending) {
+            finish();
+        }
+        const change = !isSent() && link(`#/split/${name}`, "Change");
+        const changed = rows.filter(row => row.amount !== shares[row.line - 1].amount).length;
+        const problems = [...errors, ...doubts, ...warnings];
+        if (changed > 0) {
+            problems.push(`${count(changed, "member was", "members were")} already asked for another amount this `
+                + "month, which stands.");
+        }
+        const asked = sum(rows.map(row => cents(row.amount)));
+
+        show(content, h("div", { class: "card" }, facts([
+            ["For", quoted(memo)], ["From the others", asked > 0n && amount(money(asked))],
+            ["Your own share", cents(own) > 0n && amount(own)],
+        ])), splitNotices(account, name),
+        problems.length > 0 && note("bad", problems.map(text => h("p", {}, sentence(text)))),
+        isDue ? form([hint("Nothing happens until you confirm.")], "Confirm", confirm, change)
+            : [isPending ? note("plain", "It is sent. Keep this open until the bank has recorded it.")
+                : errors.length === 0 && note("plain", "There is nobody left to ask."),
+            actions(change, link("#/asked", "Your requests"),
+                errors.length > 0 && isSent() && h("button", { type: "button", onclick: finish }, "Dismiss"))],
+        shareList(rows.map(row => ({ ...row, state: outlook(row) }))));
+    }
+
+    await load();
+    return { element: page("Review this split", content), update: onNewBlocks(verified, load) };
+}
