@@ -84,7 +84,8 @@ public sealed record RejoinPlan(
         [
             .. from block in blocks
                where account is not null && block.AffectedAccounts.Contains(account.Id)
-               where block.Movement is null or (_, Outcome.Success)
+               where block.Movement is not var (transfer, outcome)
+                   || outcome == Outcome.Success || FailedCollection.IsMadeBy(transfer, outcome)
                select new RejoinEntry(
                    block.Movement?.Transfer.Id.ToString(), block.UnixMs, Describe(block, names), block.Memo,
                    block.Movement?.Transfer.PaymentKey ?? string.Empty),
@@ -93,6 +94,8 @@ public sealed record RejoinPlan(
 
     private static string Describe(Block block, Wording names) => block switch
     {
+        Block.Payment { Outcome: not Outcome.Success, Transfer: var claim } =>
+            $"{names.Client(claim.To)} asks {names.Client(claim.From)} for {claim.Amount}",
         Block.Payment payment => names.Of(payment.Transfer),
         OperatorBlock booked => names.Of(booked.Order),
         ImportBlock import => names.Of(import.Terms),

@@ -27,6 +27,7 @@ internal sealed class AccountRoutes(MemberClient client)
         ("GET", ["page", "report", "progress"]) => (request, _) => Task.FromResult(_books.Progress(request)),
         ("GET", ["page", "low-payers"]) => async (_, host) =>
             ApiResponse.Ok(await new OwedOperations(host.Application.Session).FindLowPayersAsync()),
+        ("DELETE", ["page", "low-allowances"]) => (_, host) => DismissLowAllowancesAsync(host.Application),
         ("GET", ["page", "receipts", var id]) => (request, host) => ReceiptAsync(id, host, request.Aborted),
         ("GET", ["page", "earlier"]) => (_, host) => Task.FromResult(ApiResponse.Ok(EarlierOf(host).List())),
         ("GET", ["page", "earlier", var id]) => (request, host) => EarlierOf(host).AnswerAsync(id, request),
@@ -52,6 +53,12 @@ internal sealed class AccountRoutes(MemberClient client)
     {
         await app.Session.SyncAsync();
         return ApiResponse.Ok(await app.Accounts.PartiesAsync());
+    }
+
+    private static async Task<ApiResponse> DismissLowAllowancesAsync(ClientApplication app)
+    {
+        await new OwedOperations(app.Session).DismissAsync(keepsClaims: true);
+        return ApiResponse.Ok();
     }
 
     private static async Task<ApiResponse> EntriesAsync(ApiRequest request, RunningClient host)

@@ -18,6 +18,9 @@ public sealed record AccountEntry(string? Id, long UnixMs, string Kind, Party? O
     /// <summary>Why it aborted, so that no money moved; null otherwise.</summary>
     public string? Reason { get; init; }
 
+    /// <summary>Whether it aborted and so asked for the money.</summary>
+    public bool IsClaim { get; init; }
+
     /// <summary>How much of it the account can still refund; null if it is not refundable.</summary>
     public string? Refundable { get; init; }
 

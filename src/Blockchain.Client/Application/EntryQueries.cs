@@ -91,6 +91,7 @@ public sealed class EntryQueries(IClientSession session, AccountQueries accounts
                 ? AccountEntry.Of(transfer, account, id => parties.ElementAtOrDefault(id - 1)) with
                 {
                     Reason = outcome.Reason(),
+                    IsClaim = FailedCollection.IsMadeBy(transfer, outcome),
                 }
                 : null;
         }

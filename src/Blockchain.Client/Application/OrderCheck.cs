@@ -133,9 +133,12 @@ internal sealed record OrderCheck(Transfer Transfer)
             Setting.EndClaim end => $"{end.Amount} from {ledger.Find(end.Payer)!.Name}{memo}, which was "
                 + $"{(end.IsPaid ? "marked as paid" : "forgiven")}. Only a new key would collect it.",
             TransferTerms.Collection when ledger.Collections.FindFailure(first.To, first.PaymentKey) is not null =>
-                $"the unpaid {first.Amount} from {ledger.Find(first.From)!.Name}{memo}. Anything else needs a new "
-                    + "key. If it replaces that collection, forgive that one first.",
+                $"the unpaid {first.Amount} from {ledger.Find(first.From)!.Name}{memo}{Sent()}. Anything else needs a "
+                    + "new key. If it replaces that collection, forgive that one first.",
             _ => null,
         };
+
+        string? Sent() => ledger.Collections.FindHistory(first.From, first.To)!.SumTransfers(ledger)[first.PaymentKey]
+            is { Total: > 0 } sent ? $", which the {sent.Sum} sent since may have paid" : null;
     }
 }

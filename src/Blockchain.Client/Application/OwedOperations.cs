@@ -13,6 +13,8 @@ public sealed class OwedOperations(IClientSession session)
 
     private OwedFile Decisions => session.Owed ?? throw new NotSupportedException();
 
+    private long FirstLowAllowance => session.Owed?.AllowancesDismissedBefore ?? 0;
+
     public Task<OwedAnswer> ReadAsync() => session.ReadAsync(Describe);
 
     /// <summary>The same with only the claims and allowances that the payer should be told about.</summary>
@@ -31,9 +33,10 @@ public sealed class OwedOperations(IClientSession session)
 
     /// <summary>How many of those the collector has not dismissed.</summary>
     public Task<int> CountLowPayerNoticesAsync() => session.ReadAsync(process =>
-        FindLowPayers(process, session.Owed?.DismissedBefore ?? 0).Count());
+        FindLowPayers(process, FirstLowAllowance).Count());
 
-    public async Task DismissAsync() => Decisions.Dismiss(await session.ReadAsync(process => process.Ledger.Count));
+    public async Task DismissAsync(bool keepsClaims = false) =>
+        Decisions.Dismiss(await session.ReadAsync(process => process.Ledger.Count), keepsClaims);
 
     /// <summary>Submits the decisions that release 0.11.0 has kept in the client's folder only.</summary>
     /// <returns>Whether the chain has them all.</returns>
@@ -126,9 +129,12 @@ public sealed class OwedOperations(IClientSession session)
         OwedAnswer all = Describe(process);
         return all with
         {
-            Claims = Array.FindAll(all.Claims, each => each.Block >= first),
-            LowAllowances = Array.FindAll(all.LowAllowances, each => each.Block >= first),
+            Claims = Array.FindAll(all.Claims, each => OpenedIn(each) >= first),
+            LowAllowances = Array.FindAll(all.LowAllowances, each => each.Block >= Math.Max(from, FirstLowAllowance)),
         };
+
+        long OpenedIn(OwedRow row) =>
+            process.Ledger.Collections.FindFailure(process.Ledger.FindNamed(row.Collector)!.Id, row.Key)!.Since.Index;
     }
 
     private OwedAnswer Describe(ClientProcess process)

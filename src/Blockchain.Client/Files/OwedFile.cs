@@ -28,11 +28,15 @@ public sealed class OwedFile
     /// <summary>Notices about blocks before this index are no longer shown.</summary>
     public long DismissedBefore => _stored.DismissedBefore;
 
+    /// <summary>The same for low allowances, whose notices can also be dismissed alone.</summary>
+    public long AllowancesDismissedBefore => Math.Max(_stored.DismissedBefore, _stored.AllowancesDismissedBefore);
+
     public bool HasForgiven => !_stored.Forgiven.IsEmpty;
 
     public bool IsForgiven(string payer, string key) => _stored.Forgiven.Contains(new Row(payer, key));
 
-    public void Dismiss(long before) => Update(stored => stored with { DismissedBefore = before });
+    public void Dismiss(long before, bool keepsClaims) => Update(stored =>
+        keepsClaims ? stored with { AllowancesDismissedBefore = before } : stored with { DismissedBefore = before });
 
     private void Update(Func<Document, Document> change)
     {
@@ -47,7 +51,8 @@ public sealed class OwedFile
 
     internal sealed record Row(string Payer, string Key);
 
-    internal sealed record Document(int Version, ImmutableHashSet<Row> Forgiven, long DismissedBefore);
+    internal sealed record Document(
+        int Version, ImmutableHashSet<Row> Forgiven, long DismissedBefore, long AllowancesDismissedBefore = 0);
 }
 
 [JsonSourceGenerationOptions(

@@ -42,7 +42,7 @@ public sealed class CollectionHistory(int payer, int collector)
     /// <inheritdoc cref="CollectionIndex.FindOpenAt"/>
     public IEnumerable<FailedCollection> FindOpenAt(long untilMs, long count) => _ended
         .Where(each => each.BookedMs >= untilMs || each.Index >= count).Select(each => each.Claim).Concat(Failures)
-        .Where(claim => claim.SinceMs < untilMs && claim.Index < count).DistinctBy(claim => claim.Index);
+        .Where(claim => claim.Since.Ms < untilMs && claim.Since.Index < count).DistinctBy(claim => claim.Index);
 
     public void AddTransfer(Transfer transfer, long index)
     {

@@ -13,7 +13,7 @@ public sealed class CollectionIndex
 
     public IEnumerable<CollectionHistory> Histories => _histories.Values;
 
-    /// <summary>The last block that has a collection; 0 for none.</summary>
+    /// <summary>The last block that has a collection or reopens a claim; 0 for none.</summary>
     public long LastIndex { get; private set; }
 
     /// <summary>A claim that is open, or that its payer has paid.</summary>
@@ -39,7 +39,7 @@ public sealed class CollectionIndex
 
         if (FailedCollection.IsMadeBy(transfer, outcome))
         {
-            AddFailure(new FailedCollection(transfer, outcome, ledger.Count, ledger.Bookings.LatestMs), ledger);
+            AddFailure(new FailedCollection(transfer, outcome, ledger.Count, Now(ledger)), ledger);
         }
         else if (outcome == Outcome.Success && transfer.Terms is TransferTerms.Collection)
         {
@@ -71,6 +71,8 @@ public sealed class CollectionIndex
 
     private static (int, string) KeyOf(FailedCollection claim) => (claim.Transfer.To, claim.Transfer.PaymentKey);
 
+    private static (long, long) Now(LedgerState ledger) => (ledger.Count, ledger.Bookings.LatestMs);
+
     private void AddSuccess(Transfer transfer, LedgerState ledger)
     {
         End(FindFailure(transfer.Signer, transfer.PaymentKey), ledger);
@@ -87,7 +89,7 @@ public sealed class CollectionIndex
             case TransferTerms.Refund { Original: var id }
                 when ledger.FindRefundable(id)?.Remaining == Money.Zero && _paid.Remove(id, out FailedCollection? paid):
                 HistoryOf(paid.Transfer).PaidCount--;
-                SetOpen(paid with { Payment = null, SinceMs = ledger.Bookings.LatestMs });
+                SetOpen(paid with { Payment = null, Since = Now(ledger) });
                 LastIndex = ledger.Count;
                 break;
         }
@@ -99,7 +101,7 @@ public sealed class CollectionIndex
         FailedCollection? first = _claims.GetValueOrDefault(KeyOf(failure));
         if (first?.Transfer.From == failure.Transfer.From)
         {
-            failure = failure with { Index = first.Index, SinceMs = first.SinceMs };
+            failure = failure with { Index = first.Index, Since = first.Since };
         }
         else
         {

@@ -68,7 +68,7 @@ internal sealed class Evaluator(LedgerState ledger)
     {
         bool hasClaims = ledger.Format >= Block.ClaimFormat;
         Outcome outcome = (transfer.PaymentKey.Length > 0 ? DecideKey(transfer) : null)
-            ?? (hasClaims ? DecideClaim(transfer) : null)
+            ?? (hasClaims || transfer.Terms?.Format >= Block.ClaimFormat ? DecideClaim(transfer) : null)
             ?? (transfer.Terms is Setting setting ? DecideSetting(transfer, setting) : DecidePayment(transfer));
         return isPayerSuspended && hasClaims && outcome == Outcome.Success && transfer.Terms is TransferTerms.Collection
             ? Outcome.PayerSuspended

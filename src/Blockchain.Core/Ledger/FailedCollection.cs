@@ -5,8 +5,8 @@ namespace Blockchain.Core.Ledger;
 /// <summary>A claim: an aborted collection whose idempotency key has not succeeded since.</summary>
 /// <param name="Transfer">The latest attempt.</param>
 /// <param name="Index">The block of the first attempt against this payer.</param>
-/// <param name="SinceMs">The booking time of that block, or of the refund that has reopened the claim.</param>
-public sealed record FailedCollection(Transfer Transfer, Outcome Outcome, long Index, long SinceMs)
+/// <param name="Since">That block and its booking time, or those of the refund that has reopened the claim.</param>
+public sealed record FailedCollection(Transfer Transfer, Outcome Outcome, long Index, (long Index, long Ms) Since)
 {
     /// <summary>The payer's <see cref="TransferTerms.ClaimPayment"/>; null while the claim is open.</summary>
     public Transfer? Payment { get; init; }
@@ -28,7 +28,7 @@ public sealed record FailedCollection(Transfer Transfer, Outcome Outcome, long I
     internal void Save(SnapshotWriter snapshot)
     {
         snapshot.Encoded(Transfer.Write);
-        snapshot.Value((Outcome, Index, SinceMs, Payment is not null));
+        snapshot.Value((Outcome, Index, Since, Payment is not null));
         if (Payment is not null)
         {
             snapshot.Encoded(Payment.Write);
@@ -38,7 +38,7 @@ public sealed record FailedCollection(Transfer Transfer, Outcome Outcome, long I
     internal static FailedCollection Load(SnapshotReader snapshot)
     {
         Transfer transfer = snapshot.Encoded(Transfer.Read);
-        (Outcome outcome, long index, long sinceMs, bool isPaid) = snapshot.Value<(Outcome, long, long, bool)>();
-        return new(transfer, outcome, index, sinceMs) { Payment = isPaid ? snapshot.Encoded(Transfer.Read) : null };
+        (Outcome outcome, long index, var since, bool isPaid) = snapshot.Value<(Outcome, long, (long, long), bool)>();
+        return new(transfer, outcome, index, since) { Payment = isPaid ? snapshot.Encoded(Transfer.Read) : null };
     }
 }

@@ -65,6 +65,12 @@ public sealed class SplitTests(Chromium browser)
         await FillAsync(ann, "Pizza", "10");
         await ann.PressAsync("Review");
         await ann.OnAsync("Review this split");
+        string first = ann.Page.Url;
+        await ann.PressAsync("Change");
+        await ann.TypeAsync("Amount", "15");
+        await ann.PressAsync("Review");
+        await ann.SeeAsync("12.00");
+        ann.Page.Url.Should().Be(first, "Back must not lead to a second split");
         await ann.Page.RouteAsync("**/page/split", async route =>
         {
             await route.FetchAsync();
@@ -75,14 +81,24 @@ public sealed class SplitTests(Chromium browser)
         await ann.GoAsync("Overview", "Ann Lee");
         await ann.Page.UnrouteAllAsync(new() { Behavior = UnrouteBehavior.Wait });
         await ann.Page.ReloadAsync();
-        await ann.SeeAsync("which may still go through");
+        await ann.SeeAsync("Your split Pizza has gone through.");
 
-        await ann.PressAsync("Split a bill");
-        await FillAsync(ann, "Pizza", "10");
-        await ann.PressAsync("Review");
-
-        await ann.SeeAsync("3 of 4 still to pay");
+        await EnterAgainAsync();
+        await ann.SeeAsync("nobody is asked for it twice");
+        await ann.SeeAsync("There is nobody left to ask.");
         (await club.MemosOfAsync("bob")).Should().Equal("Pizza");
+        await ann.GoAsync("Overview", "Ann Lee");
+        await EnterAgainAsync();
+        await ann.SeeAsync("You just asked for 4 of these rows");
+        await ann.ConfirmAsync("Pizza");
+        (await club.MemosOfAsync("bob")).Should().Equal("Pizza", "Pizza");
+
+        async Task EnterAgainAsync()
+        {
+            await ann.PressAsync("Split a bill");
+            await FillAsync(ann, "Pizza", "15");
+            await ann.PressAsync("Review");
+        }
     }
 
     [BrowserFact]
@@ -109,6 +125,7 @@ public sealed class SplitTests(Chromium browser)
         await page.GoAsync("Overview", "club");
         await AskAsync("2.50");
         await page.SeeAsync("There is nobody left to ask.");
+        await page.PressAsync("See who has paid");
         await page.PressAsync("Your requests");
         await page.CheckOnPhoneAsync("requests");
 

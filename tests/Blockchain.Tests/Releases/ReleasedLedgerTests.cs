@@ -42,8 +42,7 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
         await UseMandatesAsync(network, await ContinueAsync(network, release.Expected(archive)));
 
         using SqliteLedgerStore store = SqliteLedgerStore.Open(new(Path.Combine(network.DataDirectory, "bank")));
-        store.Query("SELECT value FROM meta WHERE name = 'format'").Should()
-            .Be(HasRevocation(release, archive) ? 5 : 4, "0.4.0 must refuse it");
+        store.Query("SELECT value FROM meta WHERE name = 'format'").Should().Be(6, "0.11.0 must refuse it");
     }));
 
     [PostgresFact]
@@ -59,7 +58,7 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
             ClientHost[] clients = await ContinueAsync(network, release.Expected(archive));
 
             string query = $"SELECT format FROM {PostgresAddress.Parse(store).Schema}.writer";
-            postgres.Query(query).Should().Be(HasRevocation(release, archive) ? 4 : 3, "0.4.0 must refuse it");
+            postgres.Query(query).Should().Be(5, "0.11.0 must refuse it");
             await UseMandatesAsync(network, clients);
         }
     }
@@ -90,8 +89,7 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
 
             await UseMandatesAsync(network, await ContinueAsync(network, release.Expected("postgres.sql")));
 
-            (await source.CreateCommand("SELECT format FROM blockchain.writer").ExecuteScalarAsync()).Should()
-                .Be(HasRevocation(release, "postgres.sql") ? 4 : 3);
+            (await source.CreateCommand("SELECT format FROM blockchain.writer").ExecuteScalarAsync()).Should().Be(5);
         }
     }
 
@@ -162,8 +160,6 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
 
     internal static LedgerSource Source(string text) =>
         LedgerSources.FindOne(text, new DataFolders(AppContext.BaseDirectory));
-
-    private static bool HasRevocation(Release release, string file) => release.Expected(file)["revoked"] is not null;
 
     /// <summary>The bank's store, and then the folders of the clients.</summary>
     private static string[] SourcesOf(SmallNetwork network) =>

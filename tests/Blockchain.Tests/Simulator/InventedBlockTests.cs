@@ -26,7 +26,7 @@ public sealed class InventedBlockTests
         LedgerState ledger = new();
         List<Block> stored = [];
         BankLedger live = new(ledger, index => stored[(int)index]) { UnixMs = Now };
-        live.Upgrade((byte)random.Between(2, 4));
+        live.Upgrade((byte)random.Between(2, Block.NewestFormat));
         NewAccount[] accounts =
             [.. "abc".Select(name => new NewAccount($"{name}", SimulatedSignatures.KeyOf($"{name}"), new Money(99)))];
         stored.AddRange(live.ChangeView([], [], [], SimulatedSignatures.KeyOf("bank"), Now).Blocks);

@@ -197,7 +197,9 @@ internal sealed class TransferIntake
     // This client keeps each of its own transfers until it has settled, so one that it lacks was entered elsewhere.
     private void MarkIfPaidElsewhere(Block.Payment unknown)
     {
-        bool hasPaid = unknown is { Outcome: Outcome.Success, Transfer.Terms: not Setting }
+        // A claim counts too: asking for the same bill again would have it paid twice.
+        bool hasPaid = (unknown is { Outcome: Outcome.Success, Transfer.Terms: not Setting }
+                || FailedCollection.IsMadeBy(unknown.Transfer, unknown.Outcome))
             && !_context.State.FinishedIntents.Contains(unknown.Transfer.Id);
         int signer = unknown.Transfer.Signer;
         if (hasPaid && !_context.Rules.HasFlag(ProtocolRules.NoHold) && _watched.Remove(signer))

@@ -7,7 +7,7 @@ import { day, entryAt } from "./history.js";
 import { preview } from "./order.js";
 import { action, amountIn, amountInput, facts, field, form, hint, input, link, note, page, section } from "./parts.js";
 import { review } from "./review.js";
-import { amount, amountOwed, effect, isAsking, kind, quoted, reason, subject, verbatim, when } from "./words.js";
+import { amount, amountOwed, effect, kind, quoted, reason, subject, verbatim, when } from "./words.js";
 
 /** @param {import("./types.js").Entry} entry */
 const describe = entry => `${kind(entry.kind)} of ${amount(entry.amount.replace("-", ""))} on ${when(entry.unixMs)}`;
@@ -52,12 +52,12 @@ export async function entryScreen(open, block, reference) {
     const receipt = async () => download(`receipt-${block}.json`, await send(`/page/receipts/${entry.id}`));
     return {
         element: page(subject(entry),
-            isAsking(entry) ? note("plain", "This asked for the money, and moved none. ",
+            entry.isClaim ? note("plain", "This asked for the money, and moved none. ",
                 isOwn && h("a", { href: "#/owed" }, "See what is still owed"))
                 : entry.reason && note("bad", `Not paid: ${reason(entry.reason)}. No money has moved.`),
             facts([
                 ["Account", !isOwn && verbatim(account)],
-                ["Amount", entry.ended || isAsking(entry) ? amountOwed(entry) : effect(entry)],
+                ["Amount", entry.ended || entry.isClaim ? amountOwed(entry) : effect(entry)],
                 ["Balance after", entry.balance && amount(entry.balance)],
                 ["Date", when(entry.unixMs)], ["Value date", entry.valueDate && day(entry.valueDate)],
                 ["Memo", entry.memo && quoted(entry.memo)], ["Given back", entry.refunded && amount(entry.refunded)],

@@ -5,7 +5,7 @@ import { address, get } from "./api.js";
 import { action, failure, input } from "./parts.js";
 import { screenState } from "./screen-state.js";
 import { splitSearch } from "./search.js";
-import { amount, amountOwed, effect, isAsking, month, quoted, reason, subject, when } from "./words.js";
+import { amount, amountOwed, effect, month, quoted, reason, subject, when } from "./words.js";
 
 /** @typedef {import("./types.js").Entry} Entry */
 
@@ -23,10 +23,10 @@ export const entryParts = (entry, state) => [
         entry.memo && quoted(entry.memo),
         h("span", { class: "soft" }, when(entry.unixMs)),
         entry.valueDate && h("span", { class: "soft" }, `Value date ${day(entry.valueDate)}`),
-        entry.reason && !isAsking(entry) && h("span", { class: "bad" }, `Not paid: ${reason(entry.reason)}`),
-        (entry.ended || isAsking(entry)) && h("span", { class: "soft" }, `${amountOwed(entry)}; no money moved`),
+        entry.reason && !entry.isClaim && h("span", { class: "bad" }, `Not paid: ${reason(entry.reason)}`),
+        (entry.ended || entry.isClaim) && h("span", { class: "soft" }, `${amountOwed(entry)}; no money moved`),
         state),
-    cents(entry.amount) !== 0n && !isAsking(entry) && h("span", { class: "amounts" },
+    cents(entry.amount) !== 0n && !entry.isClaim && h("span", { class: "amounts" },
         h(entry.reason ? "s" : "b",
             { class: `sum${cents(entry.amount) > 0n && !entry.reason ? " good" : ""}` }, effect(entry)),
         entry.balance && h("span", { class: "soft" }, `Balance ${amount(entry.balance)}`)),

@@ -13,7 +13,7 @@ import { LOST, heldOutlook, outlook } from "./outlook.js";
 import { allowanceNotices, claimsLine } from "./owed.js";
 import { action, actions, hint, link, note, page, section } from "./parts.js";
 import { forgetList, missingLists, refreshLists } from "./sent-lists.js";
-import { splitNotices } from "./split-drafts.js";
+import { findRecorded, splitNotices } from "./split-drafts.js";
 import { amount, named, onHere, quoted, sentence, when } from "./words.js";
 
 /** @typedef {import("./types.js").Open} Open */
@@ -54,12 +54,13 @@ function keyRisk({ isRecoverable }) {
         : `${place} If you lose the key, nobody can get this account back.`;
 }
 
-/** The keys of the unanswered payments that are in the ledger. They stay unanswered until their result is opened, so
+/** The keys of the unanswered payments and splits that are in the ledger. They stay so until their result is opened, so
  * that entering one again shows that result. @param {import("./types.js").Account} account */
 async function findPaid(account) {
     const drafts = unanswered(account).filter(isDebit);
     const results = await Promise.all(drafts.map(draft => lookUp(draft)));
-    return new Set(drafts.filter((_, i) => results[i]?.status === "SUCCESS").map(draft => draft.key));
+    const paid = drafts.filter((_, i) => results[i]?.status === "SUCCESS").map(draft => draft.key);
+    return new Set([...paid, ...await findRecorded(account)]);
 }
 
 /** @param {Open} open @param {Set<string>} paid As `findPaid` gives it. */
@@ -77,7 +78,7 @@ function notices(open, paid) {
             ? notice("good", `Your ${describe(draft)} has gone through.`, `#/review/${draft.key}`, "See the result")
             : notice("bad", `Check whether your ${describe(draft)} went through.`, `#/review/${draft.key}`,
                 "See what happened")),
-        splitNotices(account),
+        splitNotices(account, [...paid]),
         lost(account).map(lossNotice),
         missingLists(account).map(list => listNotice(account, list)),
         account.hasApprovals && notice("bad", "A guardian has approved a change to your account.", "#/guardians",

@@ -26,7 +26,7 @@ const DECISIONS = new Map(Object.entries({
 /** @param {{ amount: string }[]} rows */
 const total = rows => amount(money(sum(rows.map(row => cents(row.amount)))));
 
-const dismiss = () => action("Dismiss", () => send("/owed/notices", { method: "DELETE" }));
+const dismiss = () => action("Dismiss", () => send("/page/low-allowances", { method: "DELETE" }));
 
 /** For the collector. @param {number} payers @param {...unknown} controls */
 export const lowPayersNote = (payers, ...controls) => note("warn", h("div", { class: "stack" },

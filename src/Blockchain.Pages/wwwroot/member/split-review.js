@@ -5,8 +5,8 @@ import { Failure, post } from "./api.js";
 import { shareList } from "./asked.js";
 import { loader, onNewBlocks } from "./ledger-watch.js";
 import { actions, facts, form, hint, link, note, page } from "./parts.js";
-import { findSplit, saveSplit, splitNotices } from "./split-drafts.js";
-import { amount, quoted, sentence } from "./words.js";
+import { findRecorded, findSplit, saveSplit, splitNotices } from "./split-drafts.js";
+import { amount, quoted, sentence, when } from "./words.js";
 
 /** @typedef {import("./types.js").List & { doubts: string[] }} List */
 
@@ -30,39 +30,47 @@ export async function splitReviewScreen({ account, verified }, name) {
 
     /** @type {(dryRun: boolean) => Promise<List>} */
     const run = dryRun => post("/page/split", { name, memo, shares, dryRun });
-    const isSent = () => findSplit(account, name)?.isSent;
-    const mark = (isOpen = false) => saveSplit(account, { ...draft, isSent: isOpen });
+    const stored = () => findSplit(account, name) ?? draft;
     const load = loader(() => run(true), draw);
+    const recorded = await findRecorded(account);
+    let hasConfirmed = false;
 
     function finish() {
-        mark();
+        saveSplit(account, { ...stored(), isUnseen: false });
         if (location.hash === `#/shares/${name}`) {
             location.replace(`#/asked/${name}`);
         }
     }
 
-    async function confirm() {
-        const wasSent = isSent();
-        mark(true);
+    const confirm = async () => {
+        const before = stored();
+        saveSplit(account, { ...draft, sentMs: before.sentMs ?? Date.now(), isUnseen: true });
+        hasConfirmed = true;
         const done = await run(false).catch(error => {
             if (error instanceof Failure && error.isUncertain) {
                 throw new Error("there was no answer, so this may or may not have gone through. Confirming it again "
                     + "here is safe: nobody is asked twice.");
             }
-            mark(wasSent);
+            saveSplit(account, before);
             throw error;
         });
         const isOpen = done.rows.some(row => ["Pending", "Refused", "Cancelled"].includes(row.status));
-        await (isOpen || done.errors.length > 0 ? load() : finish());
-    }
+        await (isOpen || done.errors.length > 0 ? load() : content.isConnected && finish());
+    };
 
     /** @param {List} list */
     function draw({ errors, doubts, warnings, rows }) {
         const [isDue, isPending] = [rows.some(row => row.isSubmitted), rows.some(row => row.status === "Pending")];
-        if (isSent() && errors.length === 0 && !isDue && !isPending) {
+        const { sentMs, isUnseen } = stored();
+        const isRepeat = sentMs !== undefined && name.startsWith("split-");
+        const isDone = errors.length === 0 && !isDue && !isPending;
+        if (isDone && hasConfirmed && content.isConnected) {
             finish();
+        } else if (isDone && isUnseen && location.hash === `#/shares/${name}`) {
+            saveSplit(account, { ...stored(), isUnseen: false });
         }
-        const change = !isSent() && link(`#/split/${name}`, "Change");
+        const change = !isUnseen ? !isRepeat && link(`#/split/${name}`, "Change")
+            : !isDone && !isPending && !hasConfirmed && h("button", { type: "button", onclick: finish }, "Drop it");
         const changed = rows.filter(row => row.amount !== shares[row.line - 1].amount).length;
         const problems = [...errors, ...doubts, ...warnings];
         if (changed > 0) {
@@ -74,13 +82,15 @@ export async function splitReviewScreen({ account, verified }, name) {
         show(content, h("div", { class: "card" }, facts([
             ["For", quoted(memo)], ["From the others", asked > 0n && amount(money(asked))],
             ["Your own share", cents(own) > 0n && amount(own)],
-        ])), splitNotices(account, name),
+        ])), splitNotices(account, recorded, name),
+        isRepeat && !hasConfirmed && note("warn",
+            `You confirmed this split on ${when(sentMs)}, and nobody is asked for it twice. For a new bill, enter it `
+                + "once more when this one is recorded."),
         problems.length > 0 && note("bad", problems.map(text => h("p", {}, sentence(text)))),
         isDue ? form([hint("Nothing happens until you confirm.")], "Confirm", confirm, change)
             : [isPending ? note("plain", "It is sent. Keep this open until the bank has recorded it.")
                 : errors.length === 0 && note("plain", "There is nobody left to ask."),
-            actions(change, link("#/asked", "Your requests"),
-                errors.length > 0 && isSent() && h("button", { type: "button", onclick: finish }, "Dismiss"))],
+            actions(change, link(`#/asked/${name}`, "See who has paid"))],
         shareList(rows.map(row => ({ ...row, state: outlook(row) }))));
     }
 

@@ -61,8 +61,9 @@ function peopleList(parties, chosen) {
     return { element, rows, everyone };
 }
 
-/** @param {Open} open @param {Party[]} parties @param {SplitForm} start */
-function splitForm({ account }, parties, start) {
+/** @param {Open} open @param {Party[]} parties @param {SplitForm} start
+ * @param {string} edited The name of the split that it changes, if any. */
+function splitForm({ account }, parties, start, edited) {
     const [memo, total] = [input({ required: true, value: start.memo }), amountInput(start.amount)];
     const [inAll, each] = [false, true].map(is => input({ type: "radio", name: "per", checked: is === start.isEach }));
     const [dues, month] = [input({ type: "checkbox", checked: start.month !== "" }), monthMenu(start.month)];
@@ -107,7 +108,7 @@ function splitForm({ account }, parties, start) {
                 memo: purpose, month: period, amount: total.value, isEach: each.checked,
                 people: ticked.map(row => [row.party.name, row.share.value]),
             },
-        });
+        }, edited);
         history.replaceState(null, "", `#/split/${name}`);
         location.hash = `#/shares/${name}`;
     }
@@ -158,6 +159,6 @@ export async function splitScreen(open, name = "", again = "") {
         ?? { memo: "", month: "", amount: "", isEach: false, people: [[owner.name, ""]] };
     return {
         element: page("Split a bill", h("a", { href: "#/asked" }, "See or repeat an earlier one"),
-            splitForm(open, parties, start), actions(link("#/lists", "From a file"))),
+            splitForm(open, parties, start, again ? "" : name), actions(link("#/lists", "From a file"))),
     };
 }

@@ -6,7 +6,7 @@
  * @typedef {{ id: string | null, unixMs: number, kind: string, other: Party | null, amount: string, memo: string,
  *     block: number | null, reason: string | null, refundable: string | null, canCancel: boolean,
  *     balance: string | null, valueDate: string | null, refunded: string | null, original: number | null,
- *     ended: string | null }} Entry
+ *     ended: string | null, isClaim: boolean }} Entry
  * @typedef {{ entry: Entry, canSend: boolean, isPaid: boolean }} HeldEntry
  * @typedef {{ entries: Entry[], next: number | null, end: number }} EntryPage
  * @typedef {{ ledger: string, owner: Party, balance: string, creditLimit: string, available: string, pending: Entry[],

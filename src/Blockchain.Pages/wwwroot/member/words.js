@@ -120,10 +120,6 @@ export const namedWithState = party => h("span", {}, named(party), party.isClose
 /** @param {import("./types.js").Party[]} parties */
 export const namedList = parties => h("ul", {}, parties.map(party => h("li", {}, namedWithState(party))));
 
-/** Whether a collection has moved no money, and so has asked for it. @param {import("./types.js").Entry} entry */
-export const isAsking = ({ kind: code, reason: why }) => code === "COLLECTION"
-    && ["ALLOWANCE_EXCEEDED", "INSUFFICIENT_FUNDS", "PAYER_SUSPENDED"].includes(why ?? "");
-
 /** What an entry has asked for, forgiven or marked as paid. @param {import("./types.js").Entry} entry */
 export const amountOwed = entry => amount((entry.ended ?? entry.amount).replace("-", ""));
 
@@ -136,7 +132,7 @@ export function subject(entry) {
     const words = entry.kind === "CORRECTION" ? "Correction of a deposit to"
         : entry.kind === "FORGIVE" ? (isDebit ? "Forgiven by" : "Forgave")
         : entry.kind === "MARK_PAID" ? (isDebit ? "Marked as paid by" : "Marked as paid for")
-        : isAsking(entry) ? "Asked"
+        : entry.isClaim ? "Asked"
         : entry.kind === "COLLECTION" ? (isDebit ? "Collected by" : "Collected from")
         : entry.kind === "REFUND" ? (isDebit ? "Refund to" : "Refund from")
         : isDebit ? "To" : "From";

@@ -33,6 +33,30 @@ public sealed class SplitModelTests
         await run.CheckEveryDeviceAsync();
     }
 
+    [Slow]
+    [Fact]
+    public async Task A_stranded_split_is_held_once_the_bill_has_been_split_on_another_device()
+    {
+        await using Household home = await Household.StartAsync();
+        await home.VisitAsync(home.Phone);
+        await home.BlockAsync();
+        await SplitAsync(home.Phone, 1);
+        await home.Phone.UntilAsync(state => state.Running!.Account!.PendingCount == 1);
+        await home.Phone.CloseAsync();
+        await home.UnblockAsync();
+        await home.VisitAsync(home.Tablet);
+        await SplitAsync(home.Tablet, 2);
+        await home.Tablet.RestAsync();
+
+        RunningState phone = (await home.VisitAsync(home.Phone)).Running!;
+
+        (phone.Account!.HeldCount, phone.Owed!.OwedCount).Should().Be((1, 1));
+
+        static Task SplitAsync(PageDevice device, int id) => device.CallAsync(
+            "POST /page/split",
+            new { name = $"split-{id:x16}", memo = "Tea", shares = new[] { new { payer = "omar", amount = "3" } } });
+    }
+
     private sealed class Share(Member collector, Member payer, string name, decimal amount)
     {
         public Member Collector => collector;

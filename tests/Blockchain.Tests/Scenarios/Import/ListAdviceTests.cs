@@ -147,7 +147,7 @@ public sealed partial class ListAdviceTests
     // Ann owes 3, and has sent 2.
     [Theory]
     [InlineData("collect --owed", 1, "8.00")]
-    [InlineData("owed forgive KEY", 0, "8.00")]
+    [InlineData("owed paid KEY", 0, "8.00")]
     [InlineData("collect --owed KEY", 0, "5.00")]
     public async Task An_unpaid_row_is_collected_after_a_part_payment_only_by_its_key(
         string command, int exit, string balance)

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using Blockchain.Client.Application;
 using Blockchain.Client.Backup;
 using Blockchain.Client.Hosting.Prompt;
 using Blockchain.Infrastructure.Http;
@@ -281,6 +282,25 @@ public sealed class OwedTests
 
         (await club.RunAsync("club", "collect ann 4 --key a")).Should().Contain("paid before");
         (await club.Site.BalancesAsync()).Should().Be("club 14.50, ann 5.50, ben 10.00");
+    }
+
+    [Fact]
+    public async Task A_claim_outlasts_a_dismissed_allowance_notice_and_is_announced_again_when_it_reopens()
+    {
+        await using Club club = await StartAsync();
+        await club.RunAsync("club", List(club, "ben,2,a,\nben,4,b,"), exit: 1);
+        await club.RunAsync("ben", "owed");
+        OwedOperations notices = new(club["ben"].Session);
+
+        await notices.DismissAsync(keepsClaims: true);
+        (await notices.ReadNoticesAsync()).Should().Match<OwedAnswer>(
+            shown => shown.Claims.Length == 1 && shown.LowAllowances.Length == 0);
+        await notices.DismissAsync();
+        JsonNode paid = JsonNode.Parse(await club.RunAsync("ben", "owed pay club b", json: true))!;
+        await club.RunAsync("club", $"refund {paid["index"]}");
+        await club.RunAsync("ben", "owed");
+
+        (await notices.ReadNoticesAsync()).Claims.Select(claim => claim.Key).Should().Equal("b");
     }
 
     [Fact]

@@ -56,11 +56,11 @@ public sealed class RetryDoubtTests
 
     [Theory]
     [InlineData("collect --owed may", "ann 4.50")]
-    [InlineData("owed forgive may; collect ann 3.50 --key rest", "ann 5.50")]
+    [InlineData("owed paid may; collect ann 3.50 --key rest", "ann 5.50")]
     public async Task Each_way_out_of_the_question_collects_once(string advised, string balance)
     {
         await using Club club = await StartAsync("dues", "t club 1");
-        (await club.RunAsync("club", Retry("dues"), exit: 1)).Should().ContainAll("owed forgive KEY", "--owed KEY");
+        (await club.RunAsync("club", Retry("dues"), exit: 1)).Should().ContainAll("owed paid KEY", "--owed KEY");
 
         await club.RunAsync("club", advised);
         await club.TryAsync("club", $"{Retry("dues")} --allow-similar");
@@ -77,8 +77,10 @@ public sealed class RetryDoubtTests
         string list = club.Site.PathOf("dues.csv");
         await File.WriteAllTextAsync(list, "from,amount,key\nann,5.00,may\n");
 
-        (await club.RunAsync("club", "collect ann 5 --key may", exit: 1)).Should().Contain("may is held");
-        (await club.RunAsync("club", $"collect '{list}'", exit: 1)).Should().Contain("1 HELD");
+        foreach (string raised in (string[])["collect ann 5 --key may", $"collect '{list}'"])
+        {
+            (await club.RunAsync("club", raised, exit: 1)).Should().Match("*unpaid 4.50*sent since may have paid*");
+        }
     }
 
     [Fact]
