@@ -132,17 +132,17 @@ public sealed class PaymentAdviceTests
     }
 
     [Fact]
-    public async Task A_row_that_was_not_recorded_as_owed_is_collected_once_when_it_is_repeated()
+    public async Task The_row_of_a_suspended_payer_is_owed_and_collected_once()
     {
         await using Club club = await Club.StartAsync("ann", "ben");
         string collect = $"collect {Write(club, "from,amount,key\nben,3,may\n")}";
         await club.RunAsync("ben", "allow ann 50");
         await club.Site.AdminAsync("suspend", "ben");
         await SmallNetwork.UntilAsync(club["ann"], process => !process.Ledger.IsMember(2));
-        (await club.RunAsync("ann", collect, exit: 1)).Should().Contain("repeat this row later");
+        (await club.RunAsync("ann", collect, exit: 1)).Should().Contain("ben still owes 3.00: the account is suspended");
 
         await club.Site.AdminAsync("resume", "ben");
-        await club.RunAsync("ann", $"{collect}; {collect}; collect --owed --strict");
+        await club.RunAsync("ann", $"collect --owed; {collect}; collect --owed --strict");
 
         await ExpectAsync(club, "ann 13.00, ben 7.00");
     }
