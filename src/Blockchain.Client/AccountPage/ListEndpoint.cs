@@ -127,7 +127,7 @@ internal static class ListEndpoint
             Rows =
             [
                 .. answer.Rows.Select(row => lines.Contains(row.Line)
-                    ? row with { Note = $"you just {past} the same{row.Note?.Insert(0, "; ")}" }
+                    ? row with { IsTwin = true, Note = $"you just {past} the same{row.Note?.Insert(0, "; ")}" }
                     : row),
             ],
         };

@@ -158,7 +158,7 @@ internal sealed record ListAnswer(
 /// <param name="Status">The name of a <see cref="BatchStatus"/>.</param>
 internal sealed record ListAnswerRow(
     int Line, Party Party, string Amount, string Memo, string Status, string? Reason, string? Note, bool IsSubmitted,
-    string Key, long? PaidMs);
+    string Key, long? PaidMs, bool IsTwin = false);
 
 /// <param name="Claim">The claim against the account, if there is exactly one.</param>
 /// <param name="LowPayerCount">How many allowances for this account would not cover its last collection again.</param>

@@ -75,7 +75,7 @@ public abstract record ClaimOrder(string Row) : Order
             if (claim is null)
             {
                 return new Rejection(
-                    RejectionCode.NotFound, $"you do not owe this to {collector.Name}: it has been collected or "
+                    RejectionCode.NotFound, $"you do not owe this to {collector.Name}: it has been paid or "
                         + "forgiven, or was never asked for.");
             }
 

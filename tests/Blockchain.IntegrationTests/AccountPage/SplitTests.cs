@@ -28,7 +28,7 @@ public sealed class SplitTests(Chromium browser)
         await ann.CheckOnPhoneAsync("split-form");
         await ann.PressAsync("Review");
         await ann.SeeAsync("Pays now, from their allowance");
-        (await ann.Page.InnerTextAsync(".facts")).Should().Match("*<b>Veg</b> box*47.57*own share*14.20");
+        (await ann.Page.InnerTextAsync(".facts")).Should().Match("*<b>Veg</b> box*61.77*Your share*14.20");
         await ann.CheckOnPhoneAsync("split-review");
         await ann.ConfirmAsync("<b>Veg</b> box");
         await ann.SeeAsync("3 of 4 still to pay");
@@ -84,14 +84,21 @@ public sealed class SplitTests(Chromium browser)
         await ann.SeeAsync("Your split Pizza has gone through.");
 
         await EnterAgainAsync();
-        await ann.SeeAsync("nobody is asked for it twice");
+        await ann.SeeAsync("Nobody is asked for it twice");
         await ann.SeeAsync("There is nobody left to ask.");
         (await club.MemosOfAsync("bob")).Should().Equal("Pizza");
         await ann.GoAsync("Overview", "Ann Lee");
         await EnterAgainAsync();
-        await ann.SeeAsync("You just asked for 4 of these rows");
+        await ann.SeeAsync("you already asked 4 of these members");
         await ann.ConfirmAsync("Pizza");
         (await club.MemosOfAsync("bob")).Should().Equal("Pizza", "Pizza");
+        await ann.Page.GoBackAsync();
+        await ann.OnAsync("This split is already confirmed");
+        await ann.Page.GoForwardAsync();
+        await ann.PressAsync("Forgive what is unpaid");
+        await ann.SeeAsync("3 unpaid shares, 9.00 in all");
+        await ann.ConfirmAsync("Who owes what");
+        await ann.SeeAsync("Collect up to 9.00");
 
         async Task EnterAgainAsync()
         {
@@ -123,6 +130,9 @@ public sealed class SplitTests(Chromium browser)
         await page.PressAsync("Review");
         await page.ConfirmAsync($"Dues {next}");
         await page.GoAsync("Overview", "club");
+        await AskAsync("9", "Hall");
+        await page.SeeAsync($"already asked for this month's dues, as \"Dues {month}\"");
+        await page.GoAsync("Overview", "club");
         await AskAsync("2.50");
         await page.SeeAsync("There is nobody left to ask.");
         await page.PressAsync("See who has paid");
@@ -132,13 +142,42 @@ public sealed class SplitTests(Chromium browser)
         (await page.RunningAsync())["account"]!["balance"]!.ToString().Should().Be("1981.00");
         page.ExpectNoErrors();
 
-        async Task AskAsync(string each)
+        async Task AskAsync(string each, string memo = "Dues")
         {
             await page.PressAsync("Split a bill");
             await page.Page.GetByLabel("These are monthly dues").CheckAsync();
-            await FillAsync(page, "Dues", each);
+            await FillAsync(page, memo, each);
             await page.PressAsync("Review");
         }
+    }
+
+    [BrowserFact]
+    public async Task A_split_that_fails_after_its_screen_was_left_stays_on_Overview()
+    {
+        await using Club club = await Club.StartAsync(Flat);
+        await using Visit ann = await OnPhoneAsync(club, "ann");
+        await ann.PressAsync("Split a bill");
+        await FillAsync(ann, "Gas", "50");
+        await ann.Page.GetByLabel("These are monthly dues").CheckAsync();
+        await ann.SeeAsync("5 people, 50.00 in all.");
+        await ann.PressAsync("Review");
+        await ann.OnAsync("Review this split");
+        TaskCompletionSource<IRoute> sent = new();
+        await ann.Page.RouteAsync("**/page/split", sent.SetResult, new() { Times = 1 });
+        await ann.PressAsync("Confirm");
+        await ann.GoAsync("Overview", "Ann Lee");
+
+        await (await sent.Task).FulfillAsync(new()
+        {
+            Status = 503,
+            Json = new { type = "urn:blockchain:problem:unavailable", outcome = "not-applied" },
+        });
+
+        await ann.GoAsync("Pay", "Pay");
+        await ann.GoAsync("Overview", "Ann Lee");
+        await ann.PressAsync("See what happened");
+        await ann.ConfirmAsync("Gas");
+        (await club.MemosOfAsync("bob")).Should().ContainSingle();
     }
 
     internal static async Task FillAsync(PageDriver page, string memo, string amount)

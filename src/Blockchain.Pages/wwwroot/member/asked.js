@@ -49,6 +49,7 @@ export async function whoHasPaid({ verified }, name) {
     const load = loader(() => get(address("/page/asked", { name })), (/** @type {Asked[]} */ [asked]) => show(content,
         !asked ? hint("Nobody so far.") : [
             h("p", { role: "status" }, `${progress(asked)}.`),
+            asked.owingCount > 0 && link(`#/owed/all/${name}`, "Forgive what is unpaid"),
             shareList(asked.shares.toSorted((a, b) => Number(b.state === "OWED") - Number(a.state === "OWED"))
                 .map(share => ({
                     ...share,

@@ -10,7 +10,8 @@ import { review } from "./review.js";
 import { amount, amountOwed, effect, kind, quoted, reason, subject, verbatim, when } from "./words.js";
 
 /** @param {import("./types.js").Entry} entry */
-const describe = entry => `${kind(entry.kind)} of ${amount(entry.amount.replace("-", ""))} on ${when(entry.unixMs)}`;
+const describe = entry => `${entry.kind === "COLLECTION" ? "Collection" : kind(entry.kind)} of `
+    + `${amount(entry.amount.replace("-", ""))} on ${when(entry.unixMs)}`;
 
 /** @param {import("./types.js").Open} open @param {import("./types.js").Entry} entry @param {string} refundable */
 function refund(open, entry, refundable) {

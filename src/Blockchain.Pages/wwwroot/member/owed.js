@@ -130,14 +130,30 @@ function decisionScreen([label, route, effect], row) {
     ])), form([hint(effect)], "Confirm", () => confirm(row), link("#/owed", "Cancel")));
 }
 
-/** @param {import("./types.js").Open} open @param {string} [kind] A decision to review.
- * @param {string} [block] That of its row. @returns {Promise<import("./types.js").Screen>} */
-export async function owedScreen(open, kind = "", block = "") {
+/** The review of forgiving all that is unpaid of a split. @param {OwedRow[]} rows */
+function forgiveAllScreen(rows) {
+    async function confirm() {
+        await Promise.all(rows.map(row => post("/owed/forgive", { row: row.key })));
+        lastResult = "Each share leaves this list when the bank has recorded that you forgave it.";
+        location.replace("#/owed");
+    }
+    return page("Review this decision", form([hint(`This forgives ${count(rows.length, "unpaid share")}, `
+        + `${total(rows)} in all, and cannot be undone. What has been paid stays paid.`)], "Confirm", confirm,
+    link("#/owed", "Cancel")), rowList(rows, "payer", () => null));
+}
+
+/** @param {import("./types.js").Open} open @param {string} [kind] A decision to review, or "all".
+ * @param {string} [subject] The block of its row, or for all the name of a split.
+ * @returns {Promise<import("./types.js").Screen>} */
+export async function owedScreen(open, kind = "", subject = "") {
     const decision = DECISIONS.get(kind);
-    if (decision) {
+    if (decision || kind === "all") {
         /** @type {{ owed: OwedRow[] }} */
         const { owed } = await get("/owed");
-        return { element: decisionScreen(decision, owed.find(row => String(row.block) === block)) };
+        return {
+            element: decision ? decisionScreen(decision, owed.find(row => String(row.block) === subject))
+                : forgiveAllScreen(owed.filter(row => row.key.startsWith(`${subject}:`))),
+        };
     }
     const outcome = h("div", { role: "status" }, lastResult && note("plain", lastResult));
     const content = h("div", { class: "stack" });

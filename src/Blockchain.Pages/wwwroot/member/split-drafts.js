@@ -58,10 +58,11 @@ export async function findRecorded(account) {
 }
 
 /** @param {Account} account @param {string[]} recorded As `findRecorded` gives them.
- * @param {string} [except] A split's name. */
-export const splitNotices = (account, recorded, except) => all(account)
-    .filter(draft => draft.isUnseen && draft.name !== except).map(({ name, memo }) => recorded.includes(name)
+ * @param {string[]} [except] Names to leave out. */
+export const splitNotices = (account, recorded, except = []) => all(account)
+    .filter(draft => draft.isUnseen && !except.includes(draft.name))
+    .map(({ name, memo }) => recorded.includes(name)
         ? note("good", "Your split ", quoted(memo), " has gone through. ",
             h("a", { href: `#/shares/${name}` }, "See the result"))
-        : note("bad", "You confirmed the split ", quoted(memo), ", which may still go through. ",
+        : note("bad", "Check whether your split ", quoted(memo), " went through. ",
             h("a", { href: `#/shares/${name}` }, "See what happened")));

@@ -8,7 +8,7 @@ import { actions, facts, form, hint, link, note, page } from "./parts.js";
 import { findRecorded, findSplit, saveSplit, splitNotices } from "./split-drafts.js";
 import { amount, quoted, sentence, when } from "./words.js";
 
-/** @typedef {import("./types.js").List & { doubts: string[] }} List */
+/** @typedef {import("./types.js").List} List */
 
 /** @type {Record<string, string>} */
 const OUTLOOKS = {
@@ -51,7 +51,11 @@ export async function splitReviewScreen({ account, verified }, name) {
                 throw new Error("there was no answer, so this may or may not have gone through. Confirming it again "
                     + "here is safe: nobody is asked twice.");
             }
-            saveSplit(account, before);
+
+            // Whoever has left this screen learns of the failure from Overview.
+            if (content.isConnected) {
+                saveSplit(account, before);
+            }
             throw error;
         });
         const isOpen = done.rows.some(row => ["Pending", "Refused", "Cancelled"].includes(row.status));
@@ -59,7 +63,7 @@ export async function splitReviewScreen({ account, verified }, name) {
     };
 
     /** @param {List} list */
-    function draw({ errors, doubts, warnings, rows }) {
+    function draw({ errors, warnings, rows }) {
         const [isDue, isPending] = [rows.some(row => row.isSubmitted), rows.some(row => row.status === "Pending")];
         const { sentMs, isUnseen } = stored();
         const isRepeat = sentMs !== undefined && name.startsWith("split-");
@@ -72,7 +76,12 @@ export async function splitReviewScreen({ account, verified }, name) {
         const change = !isUnseen ? !isRepeat && link(`#/split/${name}`, "Change")
             : !isDone && !isPending && !hasConfirmed && h("button", { type: "button", onclick: finish }, "Drop it");
         const changed = rows.filter(row => row.amount !== shares[row.line - 1].amount).length;
-        const problems = [...errors, ...doubts, ...warnings];
+        const twins = name.startsWith("split-") ? rows.filter(row => row.isTwin).length : 0;
+        const problems = [...errors, ...warnings];
+        if (twins > 0) {
+            problems.push(`In the last day, you already asked ${twins} of these members for the same amount. Confirm `
+                + "only if this is another bill.");
+        }
         if (changed > 0) {
             problems.push(`${count(changed, "member was", "members were")} already asked for another amount this `
                 + "month, which stands.");
@@ -80,12 +89,12 @@ export async function splitReviewScreen({ account, verified }, name) {
         const asked = sum(rows.map(row => cents(row.amount)));
 
         show(content, h("div", { class: "card" }, facts([
-            ["For", quoted(memo)], ["From the others", asked > 0n && amount(money(asked))],
-            ["Your own share", cents(own) > 0n && amount(own)],
-        ])), splitNotices(account, recorded, name),
-        isRepeat && !hasConfirmed && note("warn",
-            `You confirmed this split on ${when(sentMs)}, and nobody is asked for it twice. For a new bill, enter it `
-                + "once more when this one is recorded."),
+            ["For", quoted(memo)], ["In all", asked > 0n && amount(money(asked + cents(own)))],
+            ["Your share", cents(own) > 0n && amount(own)],
+        ])), splitNotices(account, [], [name, ...recorded]),
+        isRepeat && !hasConfirmed && note("warn", `You confirmed this split on ${when(sentMs)}. `, isDue
+            ? "Not all of it has gone through. Confirming again asks nobody twice."
+            : "Nobody is asked for it twice. For a new bill, enter it once more."),
         problems.length > 0 && note("bad", problems.map(text => h("p", {}, sentence(text)))),
         isDue ? form([hint("Nothing happens until you confirm.")], "Confirm", confirm, change)
             : [isPending ? note("plain", "It is sent. Keep this open until the bank has recorded it.")

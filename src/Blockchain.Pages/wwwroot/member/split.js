@@ -61,18 +61,31 @@ function peopleList(parties, chosen) {
     return { element, rows, everyone };
 }
 
+/** A second charge would be taken for the first. @param {string} month Empty for a bill. @param {string} memo */
+async function checkDues(month, memo) {
+    const [earlier] = month ? await get(address("/page/asked", { name: `dues-${month}` })) : [];
+    if (earlier && earlier.memo !== memo) {
+        throw new Error(`you have already asked for this month's dues, as "${earlier.memo}". To add members, use the `
+            + 'same words. For another charge, untick "These are monthly dues".');
+    }
+}
+
 /** @param {Open} open @param {Party[]} parties @param {SplitForm} start
  * @param {string} edited The name of the split that it changes, if any. */
 function splitForm({ account }, parties, start, edited) {
-    const [memo, total] = [input({ required: true, value: start.memo }), amountInput(start.amount)];
+    const [memo, total] = [input({ required: true, maxlength: 60, value: start.memo }), amountInput(start.amount)];
     const [inAll, each] = [false, true].map(is => input({ type: "radio", name: "per", checked: is === start.isEach }));
     const [dues, month] = [input({ type: "checkbox", checked: start.month !== "" }), monthMenu(start.month)];
-    const monthField = field("Month", month, "Each member is asked once for a month, from whichever device.");
+    const monthField = field("Month", month, "It is added to what the dues are for. You can have one charge of dues "
+        + "a month, which asks each member once.");
     const { element: people, rows, everyone } = peopleList([account.owner, ...parties], new Map(start.people));
     const summary = h("p", { role: "status" });
     dues.addEventListener("input", () => {
-        rows[0].box.checked = !dues.checked;
-        (dues.checked ? each : inAll).checked = true;
+        // An amount that is typed keeps its meaning.
+        if (total.value === "") {
+            rows[0].box.checked = !dues.checked;
+            (dues.checked ? each : inAll).checked = true;
+        }
     });
 
     /** Works out and shows the shares. */
@@ -96,6 +109,7 @@ function splitForm({ account }, parties, start, edited) {
         const [purpose, period] = [memo.value.trim(), dues.checked ? month.value : ""];
         const text = `${purpose} ${period}`.trim();
         await send(address("/page/request/check", { amount: amountIn(total), memo: text }));
+        await checkDues(period, text);
         const { ticked, shares, fault } = update();
         const asked = ticked.map((row, i) => ({ payer: row.party.name, amount: money(shares[i]) }))
             .filter((share, i) => share.payer !== account.owner.name && shares[i] > 0n);
@@ -138,11 +152,15 @@ async function repeatOf({ account }, name) {
     }
     /** @type {import("./types.js").Asked[]} */
     const [{ memo, shares }] = await get(address("/page/asked", { name }));
-    const counts = Map.groupBy(shares, share => share.amount);
-    const [[usual]] = [...counts].sort((a, b) => b[1].length - a[1].length);
+    const amounts = shares.map(share => cents(share.amount));
+    const [[usual]] = [...Map.groupBy(amounts, each => each)].sort((a, b) => b[1].length - a[1].length);
+
+    // A bill's odd cents were not typed.
+    const isUsual = (/** @type {bigint} */ share) => month ? share === usual : (share - usual) ** 2n <= 1n;
     return {
-        memo: memo.replace(month, "").trim(), month: month && monthAfter(month, 1), amount: usual, isEach: true,
-        people: shares.map(share => [share.party.name, share.amount === usual ? "" : share.amount]),
+        memo: memo.replace(month, "").trim(), month: month && monthAfter(month, 1),
+        amount: money(month ? usual : sum(amounts)), isEach: month !== "",
+        people: shares.map((share, i) => [share.party.name, isUsual(amounts[i]) ? "" : share.amount]),
     };
 }
 
@@ -153,12 +171,22 @@ export async function splitScreen(open, name = "", again = "") {
     if (owner.isClosed) {
         return { element: page("Split a bill", note("plain", "Your account is closed, so it cannot be paid.")) };
     }
+    const draft = findSplit(open.account, name);
+    if (draft?.sentMs && !draft.form.month && !again) {
+        return {
+            element: page("This split is already confirmed", hint("To correct it, forgive what is unpaid, refund the "
+                + "rest, and split the bill again."),
+            actions(link(`#/shares/${name}`, "See where it stands"), link("#/split", "Split another bill"))),
+        };
+    }
     const parties = (await others(open)).filter(party => !party.isClosed)
         .sort((a, b) => (a.displayName || a.name).localeCompare(b.displayName || b.name, [], { numeric: true }));
-    const start = (again ? await repeatOf(open, name) : findSplit(open.account, name)?.form)
+    const start = (again ? await repeatOf(open, name) : draft?.form)
         ?? { memo: "", month: "", amount: "", isEach: false, people: [[owner.name, ""]] };
     return {
         element: page("Split a bill", h("a", { href: "#/asked" }, "See or repeat an earlier one"),
+            Boolean(again) && !draft && !start.month && note("plain", "This was entered on another device, so the "
+                + "amount has only the others' shares. Tick yourself if you share it."),
             splitForm(open, parties, start, again ? "" : name), actions(link("#/lists", "From a file"))),
     };
 }

@@ -19,6 +19,7 @@ const RECENT_BLOCKS = 4096;
 async function findTwin({ account }, { id, name, amount }, enteredMs, verified) {
     /** @param {Entry} entry */
     const isTwin = entry => entry.id !== id && entry.amount === amount && !entry.reason
+        && `-${entry.refunded}` !== amount
         && (name ? entry.other?.name === name : entry.kind === "WITHDRAWAL");
     /** @param {Entry} entry */
     const isRecent = entry => enteredMs - entry.unixMs < DAY_MS;

@@ -50,7 +50,7 @@
  *     warnings: string[] | null,
  *     allowances: { payer: string, collector: string, remaining: string, collected: string }[] }} Mandate
  * @typedef {{ line: number, party: Party, amount: string, memo: string, status: string, reason: string | null,
- *     note: string | null, isSubmitted: boolean, key: string, paidMs: number | null }} Row
+ *     note: string | null, isSubmitted: boolean, key: string, paidMs: number | null, isTwin: boolean }} Row
  * @typedef {{ errors: string[], warnings: string[], rows: Row[], unpaid: string, owing: PartyAmount[] }} List
  * @typedef {{ index: number, block: string, timestamp: string, entry: string, status: string, previous: string,
  *     hash: string, isSettled: boolean, isLate: boolean, formerHash: string | null }} ChainRow
