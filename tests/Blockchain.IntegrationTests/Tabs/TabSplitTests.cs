@@ -15,6 +15,8 @@ public sealed class TabSplitTests(Chromium browser)
         await ann.JoinAsync(bank, "ann");
         await bob.JoinAsync(bank, "bob");
         await bank.AsAliceAsync("allow ann 5");
+        await ann.GoAsync("Overview", "ann");
+        await bob.GoAsync("Overview", "bob");
 
         await ann.PressAsync("Split a bill");
         await SplitTests.FillAsync(ann, "Tea", "10");
