@@ -46,7 +46,14 @@ public sealed class Maintenance(World world)
         client.AfterInThisLife(Random.Between(1, 1_000), () =>
         {
             world.Users.Transfers[id].Released |= sends;
-            client.Step(sends ? new ClientInput.SendHeld(id) : new ClientInput.Cancel(id));
+            if (sends)
+            {
+                client.Step(new ClientInput.SendHeld(id));
+            }
+            else
+            {
+                world.Users.Cancel(client, id);
+            }
         });
     }
 

@@ -118,6 +118,17 @@ public sealed class Users(World world)
         client.Step(new ClientInput.SubmitAll(rows));
     }
 
+    /// <summary>A user cancels a transfer, and with it every pending attempt under the same key.</summary>
+    public void Cancel(SimulatedClient client, TransferId id)
+    {
+        TransferId[] before = [.. client.Process?.Pending.Select(transfer => transfer.Id) ?? []];
+        client.Step(new ClientInput.Cancel(id));
+        foreach (TransferId canceled in before.Except(client.Process?.Pending.Select(each => each.Id) ?? before))
+        {
+            _transfers[canceled].Canceled = true;
+        }
+    }
+
     /// <summary>A user asks the bank what the own account has, and looks into the own copy.</summary>
     public void Read(SimulatedClient client)
     {
@@ -191,12 +202,7 @@ public sealed class Users(World world)
         else if (client is { Paused: false, Process: { } process } && process.CanCancel(id))
         {
             world.Coverage.Count(Happening.Cancellation);
-            TransferId[] before = [.. process.Pending.Select(transfer => transfer.Id)];
-            client.Step(new ClientInput.Cancel(id));
-            foreach (TransferId canceled in before.Except(process.Pending.Select(transfer => transfer.Id)))
-            {
-                _transfers[canceled].Canceled = true;
-            }
+            Cancel(client, id);
         }
     }
 

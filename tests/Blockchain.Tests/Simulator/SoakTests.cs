@@ -73,13 +73,13 @@ public sealed class SoakTests
     public static TheoryData<string> EachFault() => new(Faults.Each.Select(fault => fault.Word()));
 
     [Fact]
-    public void A_join_with_too_long_a_key_history_may_be_refused_once_its_account_is_recovered()
+    public void Canceling_a_batch_that_was_held_may_cancel_its_pending_retry()
     {
-        World world = new(2_564, new WorldOptions(3, Fault.All, ProtocolRules.All), null);
+        World world = new(25_775, new WorldOptions(3, Fault.All, ProtocolRules.All), null);
 
         world.Invoking(each => each.Run()).Should().NotThrow();
 
-        world.Coverage[Happening.LongKeyHistory].Should().BePositive();
+        world.Coverage[Happening.HeldTransfer].Should().BePositive();
     }
 
     [Fact]

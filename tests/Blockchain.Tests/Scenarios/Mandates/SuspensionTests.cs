@@ -4,7 +4,6 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
-using Blockchain.Core.Protocol.Client;
 using Blockchain.Infrastructure.Keys;
 using Blockchain.Tests.Client;
 using Blockchain.Tests.Core.Network;
