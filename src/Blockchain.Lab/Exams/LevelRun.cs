@@ -9,6 +9,7 @@ internal sealed class LevelRun : IDisposable
 {
     // Larger groups cost several times more per schedule, so only some seeds run them.
     private const int LargeGroupInterval = 10;
+    private const int LongSeeds = 60;
     private const string ShortestFound = "Shortest schedule found";
 
     private const string PrintRemark =
@@ -129,7 +130,24 @@ internal sealed class LevelRun : IDisposable
             }
         }
 
+        RunLongSchedules();
         return _failure is null ? Pass() : Explain(IsolateCrash(Shrink(_failure)));
+    }
+
+    // They come last, because any other schedule that shows the same mistake is easier to read.
+    private void RunLongSchedules()
+    {
+        for (ulong done = 0; done < Math.Min(LongSeeds, _seedsDone) && _failure is null; done++)
+        {
+            _nodes.Forget();
+            ulong seed = _options.FirstSeed + done;
+            Trial trial = _search.RunLong(seed, _options.Clients ?? (done % 4 == 3 ? Search.Many : Search.Few));
+            _totals.LongSchedules++;
+            if (IsWorse(trial))
+            {
+                _failure = new Counterexample(trial, ShortestFound, seed) { CanShrink = true };
+            }
+        }
     }
 
     private void RunStalls()
@@ -273,6 +291,7 @@ internal sealed class LevelRun : IDisposable
             + $"({_totals.States:n0} states) and {_totals.Schedules:n0} random schedules of "
             + $"{string.Join('/', costs.Keys)} clients{seeds}; {string.Join('/', costs.Values)} messages per entry "
             + $"(Lamport: {string.Join('/', costs.Keys.Select(clients => 3 * (clients - 1)))}){checks}"
+            + $"; {_totals.LongSchedules} long schedules"
             + (_totals.FairSchedules > 0 ? $"; no starvation in {_totals.FairSchedules} fair schedules" : null)
             + (_level.HasLoss && !_isStallCutShort ? $"; outages of up to {Stall.MaxTicks:n0} ticks" : null)
             + (_totals.Complete ? null : "; the search was not exhaustive")

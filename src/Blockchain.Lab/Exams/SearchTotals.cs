@@ -16,6 +16,9 @@ public sealed class SearchTotals
     /// <summary>Random schedules run.</summary>
     public long Schedules { get; private set; }
 
+    /// <summary>Long random schedules run, which the other totals leave out.</summary>
+    public int LongSchedules { get; internal set; }
+
     /// <summary>Fair schedules run to look for starvation.</summary>
     public int FairSchedules { get; internal set; }
 

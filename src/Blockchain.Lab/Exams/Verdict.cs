@@ -25,7 +25,8 @@ public sealed record Verdict(Level Level, string Summary)
     /// <summary>What a program that broke the interface was given and printed, such as a traceback; otherwise null.
     /// </summary>
     public string? FaultDetails => Broken != Rule.Program ? null
-        : Schedule?.Breaches[Rule.Program].Text ?? $"{Summary}\n{Explanation}".TrimEnd();
+        : (Schedule?.Breaches[Rule.Program] is { } fault ? $"{fault.Text}\n{fault.Hint}" : $"{Summary}\n{Explanation}")
+            .TrimEnd();
 
     /// <summary>An observation that does not affect the result.</summary>
     public string? Remark { get; init; }

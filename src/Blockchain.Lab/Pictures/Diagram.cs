@@ -8,14 +8,27 @@ internal static class Diagram
 {
     private const int Gap = 2;
     private const int MostSteps = 60;
+    private const int FirstSteps = 15;
+    private const int MostUnfolded = 20;
     private const int MostNote = 48;
 
-    /// <summary>Draws it; of a long one the beginning.</summary>
+    /// <summary>Draws it: of a long one the beginning and the end, and of one that repeats the beginning.</summary>
     public static string Of(Trial trial)
     {
         Excerpt? excerpt = Excerpt.Of(trial);
-        IEnumerable<Step> shown = trial.Steps.Take(excerpt?.Length ?? MostSteps);
-        (int Client, string[] Lines)[] steps = [.. shown.Select(step => (step.Client, Describe(step).ToArray()))];
+        int length = Math.Min(trial.Steps.Count, excerpt?.Length ?? int.MaxValue);
+        int[] unfolded =
+        [
+            .. Enumerable.Range(1, length).Where(number =>
+                length <= MostUnfolded || number == length || !IsBareAcknowledgment(trial.Steps[number - 1])),
+        ];
+        bool hasGap = excerpt is null && unfolded.Length > MostSteps;
+        (int Number, int Client, string[] Lines)[] steps =
+        [
+            .. from number in hasGap ? [.. unfolded[..FirstSteps], .. unfolded[^(MostSteps - FirstSteps)..]] : unfolded
+               let step = trial.Steps[number - 1]
+               select (number, step.Client, Describe(step).ToArray()),
+        ];
         int[] widths =
         [
             .. Enumerable.Range(1, trial.Count).Select(client => Gap + steps.Where(step => step.Client == client)
@@ -23,17 +36,28 @@ internal static class Diagram
         ];
         StringBuilder text = new();
         Add("step", client => $"client {client}");
-        foreach (((int client, string[] lines), int number) in steps.Select((step, place) => (step, place + 1)))
+        foreach ((int place, (int number, int client, string[] lines)) in steps.Index())
         {
+            if (hasGap && place == FirstSteps)
+            {
+                text.Append($"     … the steps between {steps[place - 1].Number} and {number} are left out; ")
+                    .Append("--html shows them\n");
+            }
+
             for (int i = 0; i < lines.Length; i++)
             {
                 Add(i == 0 ? $"{number,4}" : string.Empty, column => column == client ? lines[i] : "  |");
             }
         }
 
-        if (steps.Length < trial.Steps.Count)
+        if (unfolded.Length < length)
         {
-            text.Append($"  … {excerpt?.Sequel ?? "and so on"}\n");
+            text.Append($"       not shown: steps that only receive an acknowledgment ({length - unfolded.Length})\n");
+        }
+
+        if (length < trial.Steps.Count)
+        {
+            text.Append($"  … {excerpt!.Sequel}\n");
             return text.ToString();
         }
 
@@ -50,6 +74,11 @@ internal static class Diagram
             text.Append($"  {head,4} {line}".TrimEnd()).Append('\n');
         }
     }
+
+    // With a clock or another name, it may be a reply that the algorithm needs.
+    private static bool IsBareAcknowledgment(Step step) =>
+        step is { Got.Message: { Clock: null } got, Out: [], IsEntry: false }
+        && got.Kind.StartsWith("ack", StringComparison.OrdinalIgnoreCase);
 
     private static IEnumerable<string> Describe(Step step)
     {

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Blockchain.Core.Bytes;
@@ -19,6 +20,7 @@ internal sealed record Message(int To, string Kind, long? Clock, string Fields)
 /// <summary>What a program answered to one line.</summary>
 /// <param name="Enter">Whether it says that it is inside.</param>
 /// <param name="Note">What it wants to see in the diagram.</param>
+/// <param name="Chain">Its "chain", written so that equal values have the same text.</param>
 /// <param name="Fault">What is wrong with the answer; null when it is one.</param>
 internal sealed record Answer(
     IReadOnlyList<Message> Send, bool Enter, string? Note, string? Chain, string Line, string? Fault = null)
@@ -100,13 +102,13 @@ internal sealed record Answer(
             [.. send.OrderBy(message => message.To)],
             enter?.GetValue<bool>() ?? false,
             answer["note"] is { } note ? Characters.Plain(note.ToString()) : null,
-            answer["chain"]?.ToJsonString(),
+            answer["chain"] is { } chain ? ByValue(chain) : null,
             line);
 
         Message ReadMessage(JsonObject message)
         {
-            if (message["to"] is not JsonValue to || !to.TryGetValue(out int receiver) || receiver < 1
-                || receiver > count || receiver == me)
+            if (Numbers.Integer(message["to"]) is not { } receiver || receiver < 1 || receiver > count
+                || receiver == me)
             {
                 throw Refuse($"\"to\" must be the number of another client, and this is client {me} of {count}");
             }
@@ -116,18 +118,17 @@ internal sealed record Answer(
                 throw Refuse("put the message's name in \"kind\"; \"type\" is reserved");
             }
 
-            long clock = 0;
-            if (message["clock"] is { } value && !(value is JsonValue number && number.TryGetValue(out clock)))
+            long? clock = Numbers.Integer(message["clock"]);
+            if (clock is null && message["clock"] is not null)
             {
                 throw Refuse("\"clock\" must be an integer");
             }
 
-            bool hasClock = message["clock"] is not null;
             string kind = Characters.Plain(message["kind"]?.ToString() ?? "message");
             message.Remove("to");
             message.Remove("from");
             string fields = string.Concat(Fields(message).Select(field => $",{field}"));
-            return new Message(receiver, kind, hasClock ? clock : null, fields)
+            return new Message((int)receiver, kind, clock, fields)
             {
                 Labels = [kind, .. TextFields(message, string.Empty).Order(StringComparer.Ordinal)],
             };
@@ -157,6 +158,10 @@ internal sealed record Answer(
         JsonArray list => $"[{string.Join(',', list.Select(Write))}]",
         _ => value?.ToJsonString() ?? "null",
     };
+
+    private static string ByValue(JsonNode? value) => value is JsonArray list
+        ? $"[{string.Join(',', list.Select(ByValue))}]"
+        : Numbers.Integer(value)?.ToString(CultureInfo.InvariantCulture) ?? Write(value);
 
     private static JsonObject Parse(string line, string question)
     {

@@ -71,7 +71,8 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
     {
         if (life.Answer.Fault is not null)
         {
-            return; // the program has ended there, and does so again
+            ConfirmExit(life);
+            return;
         }
 
         using INode node = Adopt(start());
@@ -91,6 +92,28 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
         }
 
         _running.Clear();
+    }
+
+    // State from an earlier schedule can crash a node in one that is harmless by itself.
+    private void ConfirmExit(Life life)
+    {
+        if (!life.Answer.Fault!.StartsWith("the program exited", StringComparison.Ordinal))
+        {
+            return;
+        }
+
+        using INode node = Adopt(start());
+        string line;
+        try
+        {
+            line = node.Ask([.. life.Way().Select(one => one.Input)])[^1];
+        }
+        catch (ProgramFaultException)
+        {
+            return;
+        }
+
+        throw Discrepancy.Explain(life, line, () => Adopt(start()));
     }
 
     /// <returns>The state after the first of these inputs, which leads on to the others.</returns>
@@ -187,12 +210,7 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
                     throw TwoResponses();
                 }
 
-                throw new ProgramFaultException(
-                    $"client {one.Client} is not deterministic: the same inputs gave different responses.\nTo\n"
-                    + $"    {one.Input}\nit first responded\n    {one.Answer.Line}\nand then\n    {line}\n"
-                    + "Reset all state on init, and do not use time, threads or random numbers. Sort sets and "
-                    + "maps before iterating: their order can vary between runs.\n"
-                    + Answer.LookalikeHint) { IsWhole = true };
+                throw Discrepancy.Explain(one, line, () => Adopt(start()));
             }
         }
     }

@@ -18,6 +18,12 @@ internal sealed class Hints(Level level, IReadOnlyList<Member> members, Network 
         + "lists everyone's transfers, in the order in which they entered"
         + (level.Checks.HasFlag(Checks.Order) ? ", which is by clock and then client." : ".");
 
+    /// <summary>An earlier step that may have left a client's queue wrong, and so crashed it; null if there is none.
+    /// </summary>
+    public static string? Crash(Member who) => who.OutOfTurn is not var (release, head) ? null
+        : $"The mistake may be in step {release.Arrival}: the release of client {release.From} arrived while {head} "
+            + $"headed the queue of client {who.Id}. A release must remove its sender's request, and not the head.";
+
     /// <summary>What speaks against an entry; null if nothing does.</summary>
     public string? EarlyEntry(Member who, EventKind trigger)
     {

@@ -37,7 +37,8 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members, Network 
     public int UnorderedEntries { get; private set; }
 
     /// <summary>The program of a client does not keep to the contract.</summary>
-    public void Program(Member who, string fault) => Break(Rule.Program, $"Client {who.Id}: {fault}");
+    public void Program(Member who, string fault) =>
+        Break(Rule.Program, $"Client {who.Id}: {fault}", Hints.Crash(who));
 
     /// <summary>A client enters.</summary>
     public void Enter(Member who, EventKind trigger)
@@ -169,8 +170,8 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members, Network 
                 {
                     Break(
                         Rule.Chain,
-                        $"Client {member.Id}'s chain differs from the bank's.\n    the bank   {right}\n"
-                            + $"    client {member.Id}   {answer.Chain ?? "no \"chain\" in its response"}",
+                        $"Client {member.Id}'s chain differs from the bank's.\n"
+                            + ChainDifference.Describe(member.Id, _chain, answer.Chain),
                         _hints.Chain);
                 }
             }

@@ -13,7 +13,12 @@ internal enum MemberState
 }
 
 /// <summary>A payment that a client is to make.</summary>
-internal sealed record DuePayment(int To, int Amount);
+internal sealed record DuePayment(int To, int Amount)
+{
+    /// <summary>The payment of a client's current request. The third repeats the second.</summary>
+    public static DuePayment Of(Member who, int clients) =>
+        new((who.Id % clients) + 1, 3 + (((who.Id * 5) + ((who.Turns == 3 ? 2 : who.Turns) * 4)) % 9));
+}
 
 /// <summary>A client as it is seen from outside: what it was told, and what it said.</summary>
 internal sealed class Member(Life life, int count, string? requestLabel)
@@ -67,6 +72,9 @@ internal sealed class Member(Life life, int count, string? requestLabel)
     /// <summary>The open requests that it has been told of, with its own.</summary>
     public SortedSet<Token> Queue { get; } = [];
 
+    /// <summary>The first release that arrived while another request headed its queue, and that request.</summary>
+    public (Sent Release, Token Head)? OutOfTurn { get; private set; }
+
     /// <summary>What it has sent.</summary>
     public Outbox Outbox { get; } = new(requestLabel);
 
@@ -102,7 +110,12 @@ internal sealed class Member(Life life, int count, string? requestLabel)
             Queue.Add(got.About);
         }
 
-        Queue.RemoveWhere(token => token.Client == got.From && token.Clock <= _over[got.From]);
+        Token head = Queue.Min;
+        if (Queue.RemoveWhere(token => token.Client == got.From && token.Clock <= _over[got.From]) > 0
+            && head.Client != got.From && "release".Equals(got.Message?.Kind, StringComparison.OrdinalIgnoreCase))
+        {
+            OutOfTurn ??= (got, head);
+        }
     }
 
     /// <summary>Whether it has a message later than a request from another client.</summary>

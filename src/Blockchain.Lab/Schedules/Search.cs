@@ -15,7 +15,7 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
     /// <summary>The largest supported group.</summary>
     public const int MaxClients = 8;
 
-    /// <summary>The most requests that one client makes in a random schedule.</summary>
+    /// <summary>The most requests that one client makes in an ordinary random schedule.</summary>
     public const int MostTurns = 3;
 
     private const int MostStates = 6_000;
@@ -108,6 +108,9 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
 
     /// <summary>The world of a seed, to its end or to a broken rule.</summary>
     public Trial Run(ulong seed, int clients) => RetryFlood(() => RandomSchedule.Run(this, seed, clients));
+
+    /// <summary>Runs a seed's long schedule to its end or to a broken rule.</summary>
+    public Trial RunLong(ulong seed, int clients) => RetryFlood(() => RandomSchedule.RunLong(this, seed, clients));
 
     /// <summary>Runs a workload to its end or to a broken rule.</summary>
     public Trial Run(Workload workload, int clients) => RetryFlood(() =>

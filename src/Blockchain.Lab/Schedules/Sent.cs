@@ -33,8 +33,11 @@ internal sealed class Sent(int from, int to, Message? message, Token about, int 
     /// <summary>Whether it may still arrive.</summary>
     public bool IsOpen { get; set; } = true;
 
+    /// <summary>The step in which it first arrived; null if it has not.</summary>
+    public int? Arrival { get; set; }
+
     /// <summary>Whether it has been delivered at least once.</summary>
-    public bool HasArrived { get; set; }
+    public bool HasArrived => Arrival is not null;
 
     /// <summary>Whether it was dropped at once; see <see cref="Trial.MaxCopies"/>.</summary>
     public bool IsSurplus { get; init; }

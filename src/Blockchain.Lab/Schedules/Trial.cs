@@ -13,6 +13,7 @@ internal sealed class Trial
     public const int CopiesPerLink = 2;
 
     private const int Choosable = 4;
+    private const string AskChain = """{"type":"chain"}""";
 
     private readonly Nodes _nodes;
     private readonly Level _level;
@@ -110,8 +111,9 @@ internal sealed class Trial
     /// <summary>What each client was given: two schedules that gave the same are in the same state.</summary>
     public string State => string.Join(' ', _members.Select(member => member.Life.Number)) + _fate;
 
-    /// <summary>The states of the programs.</summary>
-    public IEnumerable<Life> Lives => _members.Select(member => member.Life);
+    /// <summary>The states of the programs, after their response to "chain" if they were asked.</summary>
+    public IEnumerable<Life> Lives =>
+        _members.Select(member => member.Life.Next.GetValueOrDefault(AskChain, member.Life));
 
     /// <summary>Messages that have not arrived.</summary>
     public IEnumerable<Sent> OnTheWay => Network.InFlight;
@@ -254,7 +256,7 @@ internal sealed class Trial
         bool isDrained = !IsDone;
         if (isDrained)
         {
-            _judge.End(member => _nodes.Step(member.Life, """{"type":"chain"}""").Answer);
+            _judge.End(member => _nodes.Step(member.Life, AskChain).Answer);
         }
 
         if ((isDrained && isFinal) || Breaches.ContainsKey(Rule.Progress))
@@ -274,9 +276,7 @@ internal sealed class Trial
                 who.IsPrompt = false;
                 who.Answers.Clear();
                 Drain.Renew();
-                who.Pays = _level.HasLedger
-                    ? new DuePayment((who.Id % Count) + 1, 3 + (((who.Id * 5) + (who.Turns * 4)) % 9))
-                    : null;
+                who.Pays = _level.HasLedger ? DuePayment.Of(who, Count) : null;
                 return who.Pays is { To: var to, Amount: var amount }
                     ? Give(
                         choice, who, $$$"""{"type":"want","pay":{"to":{{{to}}},"amount":{{{amount}}}}}""",
@@ -321,7 +321,7 @@ internal sealed class Trial
         }
 
         string? again = got.HasArrived ? " again" : choice.Kind == EventKind.Repeat ? " (duplicated)" : null;
-        got.HasArrived = true;
+        got.Arrival ??= Steps.Count + 1;
         who.Hear(got);
         return got.Message is { } message
             ? Give(

@@ -1,6 +1,63 @@
 """Mistakes. Each breaks one thing in a lock or a transport. self.limit is the number in FAULT=NUMBER."""
+import random
+import time
+import uuid
+
 from locks import Agrawala, Coordinator, Lamport, Lock, Polling, Timestamped
 from transports import Selective
+
+
+# Any level: the same inputs give different responses
+
+class UniqueIds(Lock):
+    """Gives each message a UUID."""
+    def send(self, to, kind, **fields):
+        super().send(to, kind, id=str(uuid.uuid4()), **fields)
+
+
+class SkipsClocks(Lock):
+    """Now and then advances its clock by two, at random."""
+    def observe(self, clock):
+        super().observe(clock)
+        self.clock += random.random() < 0.1
+
+
+class Dated(Lock):
+    """Puts the time in each message, in whole seconds."""
+    def send(self, to, kind, **fields):
+        super().send(to, kind, time=int(time.time()), **fields)
+
+
+class KeepsChain(Lock):
+    """Keeps its transfers in a class variable, which init does not reset."""
+    kept = []
+
+    def __init__(self, me, everyone):
+        super().__init__(me, everyone)
+        self.blocks = self.kept
+
+
+class KeepsClock(Timestamped):
+    """Goes on from the last timestamp of the previous schedule."""
+    last = 0
+
+    def next_stamp(self):
+        KeepsClock.last = self.clock = max(self.clock, KeepsClock.last) + 1
+        return self.clock
+
+
+class KeepsWaiting(Lock):
+    """Asserts that it makes one request at a time, with a flag that init does not reset."""
+    is_busy = False
+
+    def on_want(self, event):
+        assert not KeepsWaiting.is_busy
+        KeepsWaiting.is_busy = True
+        super().on_want(event)
+
+    def on_leave(self, event):
+        KeepsWaiting.is_busy = False
+        super().on_leave(event)
 
 
 # Exclusion
@@ -68,6 +125,13 @@ class IgnoresClocks(Lock):
         pass
 
 
+class WrapsClock(Lock):
+    """Keeps its clock in too few bits."""
+    def observe(self, clock):
+        super().observe(clock)
+        self.clock %= self.limit
+
+
 class FixedPriority(Coordinator):
     """Always serves the lowest client number first."""
     def grant(self):
@@ -113,6 +177,43 @@ class ReleaseClock(Lock):
         super().publish([self.clock, *block[1:]])
 
 
+class Floats(Lock):
+    """Writes every number as a float, which is harmless."""
+    def chain(self):
+        return [[*map(float, block[:4]), block[4]] for block in super().chain()]
+
+    def send(self, to, kind, **fields):
+        super().send(float(to), kind, **fields)
+
+    def next_stamp(self):
+        return float(super().next_stamp())
+
+
+class TextAmounts(Lock):
+    """Writes each amount as a string."""
+    def chain(self):
+        return [[*block[:3], str(block[3]), block[4]] for block in super().chain()]
+
+
+class KeyedByPayment(Lock):
+    """Identifies a transfer by payer, recipient and amount."""
+    def chain(self):
+        return list({tuple(block[1:4]): block for block in super().chain()}.values())
+
+
+class DropsRepeats(Lock):
+    """Takes a transfer for a duplicate if only its clock differs from the one before it."""
+    def chain(self):
+        blocks = super().chain()
+        return [block for before, block in zip([[], *blocks], blocks) if before[1:] != block[1:]]
+
+
+class ShortChain(Lock):
+    """Has room for only so many transfers."""
+    def chain(self):
+        return super().chain()[-self.limit:]
+
+
 # Crash
 
 class IgnoresGone(Lock):
@@ -125,6 +226,12 @@ class KeepsDeadRequest(Lamport):
     """Leaves a crashed client's request in the queue."""
     def on_gone(self, event):
         self.others.remove(event["who"])
+
+
+class PopsHead(Lamport):
+    """Removes the head of its queue on any release, whoever sent it."""
+    def on_release(self, message):
+        del self.queue[min(self.queue, key=self.queue.get)]
 
 
 class ClearsQueue(Lamport):
@@ -156,6 +263,22 @@ class DrainsOne(Selective):
         if message := self.early.pop((who, self.expected[who]), None):
             self.expected[who] += 1
             self.deliver(message)
+
+
+class SortsAsText(Selective):
+    """Goes through its buffer once in the order of text, where 10 comes before 9."""
+    def drain(self, who):
+        for key in sorted(self.early, key=str):
+            if key == (who, self.expected[who]):
+                self.expected[who] += 1
+                self.deliver(self.early.pop(key))
+
+
+class RunsOut(Selective):
+    """Has a buffer with one slot for each number, and too few slots."""
+    def receive(self, message):
+        if message["number"] < self.limit:
+            super().receive(message)
 
 
 # Loss: taking time as evidence
@@ -283,6 +406,22 @@ class NoDedup(Selective):
     """Delivers duplicates."""
     def on_duplicate(self, message):
         self.deliver(message)
+
+
+class WrapsNumbers(Selective):
+    """Compares message numbers modulo a limit, so an old duplicate can look like a new message."""
+    def receive(self, message):
+        expected = self.expected[message["from"]]
+        ahead = (message["number"] - expected) % self.limit
+        is_new = message["kind"] != "ack" and ahead < self.limit // 2
+        super().receive({**message, "number": expected + ahead} if is_new else message)
+
+
+class RemembersFew(Selective):
+    """Recognizes a duplicate only among the last messages that it delivered."""
+    def on_duplicate(self, message):
+        if self.expected[message["from"]] - message["number"] > self.limit:
+            self.deliver(message)
 
 
 class StaleReplies(Polling):
