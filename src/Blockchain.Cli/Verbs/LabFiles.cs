@@ -7,7 +7,7 @@ using Blockchain.WebUi.Export;
 
 namespace Blockchain.Cli.Verbs;
 
-/// <summary>A lab counterexample as a trace file or a playable page.</summary>
+/// <summary>A schedule of the lab as a trace file or a playable page.</summary>
 internal static class LabFiles
 {
     private const int MaxHeaderLength = 16 << 20;
@@ -27,6 +27,9 @@ internal static class LabFiles
                 .Replace("<main>", $"{fault}<main>", StringComparison.Ordinal);
     }
 
+    /// <summary>The playable page of a run that passed.</summary>
+    public static string ExampleHtml(Verdict pass) => StandalonePage.OfTrace($"Passed: {pass.Level.Name}", Lines(pass));
+
     /// <summary>Reads the schedule in a trace file.</summary>
     /// <exception cref="FormatException">The file is unreadable or has no schedule.</exception>
     public static SavedSchedule ReadSchedule(string path)
@@ -44,6 +47,6 @@ internal static class LabFiles
         }
     }
 
-    private static IEnumerable<string> Lines(Verdict failure) => failure.Film.Select(TraceJson.Write)
-        .Prepend(failure.Replay!.AddToHeader(TraceJson.Header($"lab --level {failure.Level.Name}")));
+    private static IEnumerable<string> Lines(Verdict verdict) => verdict.Film.Select(TraceJson.Write)
+        .Prepend(verdict.AddToHeader(TraceJson.Header($"lab --level {verdict.Level.Name}")));
 }

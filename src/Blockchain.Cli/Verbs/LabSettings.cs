@@ -9,10 +9,11 @@ namespace Blockchain.Cli.Verbs;
 /// <summary>The options shared by <c>lab</c> and <c>lab grade</c>.</summary>
 internal sealed class LabSettings(string defaultLevel)
 {
-    private static readonly string LevelNames = string.Join(", ", Level.All.Select(level => level.Name));
+    private static readonly string LevelNames = $"{string.Join(", ", Level.All.Select(level => level.Name))}, or all "
+        + $"for these five; {string.Join(", ", Level.Known.Except(Level.All).Select(level => level.Name))}";
 
     private readonly Setting<IReadOnlyList<Level>> _levels = new(
-        "--level", $"Levels to check, separated by commas: {LevelNames}, or all.", "LEVEL", defaultLevel, ParseLevels);
+        "--level", $"Levels to check, separated by commas: {LevelNames}.", "LEVEL", defaultLevel, ParseLevels);
 
     private readonly Setting<Checks> _checks = new(
         "--check", "Properties to check. Use safety,liveness for algorithms without timestamp order.", "PROPERTIES",
@@ -88,9 +89,10 @@ internal sealed class LabSettings(string defaultLevel)
     private static IReadOnlyList<Level> ParseLevels(string text)
     {
         string[] names = text.ToLowerInvariant().Split(',', StringSplitOptions.TrimEntries);
-        return names.All(name => name == "all" || Level.All.Any(level => level.Name == name))
-            ? [.. Level.All.Where(level => names.Contains(level.Name) || names.Contains("all"))]
-            : throw new FormatException($"the levels are {LevelNames}, and all");
+        return names.All(name => name == "all" || Level.Known.Any(level => level.Name == name))
+            ? [.. Level.Known.Where(level =>
+                names.Contains(level.Name) || (names.Contains("all") && Level.All.Contains(level)))]
+            : throw new FormatException($"the levels are {LevelNames}");
     }
 
     private static (ulong First, ulong Last) ParseSeeds(string text) =>

@@ -21,7 +21,8 @@ internal static class LabVerb
         "--trace", "Save the first counterexample (.jsonl) for --replay and 'ui --open'.", "FILE", null, Texts.Path);
 
     private static readonly Setting<string> Html = new(
-        "--html", "Save the first counterexample as a page that plays offline.", "FILE", null, Texts.Path);
+        "--html", "Save the first counterexample, or else a run that passed, as a page that plays offline.", "FILE",
+        null, Texts.Path);
 
     private static readonly Setting<SavedSchedule> Replay = new(
         "--replay", "Run only the schedule that --trace saved in this file.", "FILE", null,
@@ -43,7 +44,7 @@ internal static class LabVerb
     {
         Command lab = Verb.Create(
             "lab",
-            "Checks your own mutual exclusion algorithm, in any language, and shows a counterexample.",
+            "Checks your own mutual exclusion or snapshot algorithm, in any language, and shows a counterexample.",
             "blockchain lab new python my-node\nblockchain lab --node \"python3 node.py\"\n"
                 + "blockchain lab --node \"python3 node.py\" --level all --junit lab.xml",
             [
@@ -73,7 +74,7 @@ internal static class LabVerb
         string? gradescope = LabSettings.ReadOutput(settings, Gradescope);
         bool isJson = settings.Read(Json);
         settings.ThrowIfFaulty();
-        Grader grader = new(options, LabSettings.Report, context.Stopping);
+        Grader grader = new(options with { HasExample = html is not null }, LabSettings.Report, context.Stopping);
         List<Verdict> verdicts = [];
         // Side by side, since the lab and a program wait for each other most of the time.
         foreach (Verdict verdict in levels.AsParallel().AsOrdered().WithCancellation(context.Stopping)
@@ -88,27 +89,7 @@ internal static class LabVerb
         AdviseOnPython(command!, verdicts);
         Write(junit, Grades.JUnit(verdicts));
         Write(gradescope, Grades.Gradescope(verdicts));
-        Verdict? failed = verdicts.Find(verdict => verdict.Steps > 0);
-        if (failed is not null)
-        {
-            Write(trace, LabFiles.Trace(failed));
-            Write(html, LabFiles.Html(failed));
-            Console.Out.Write(isJson ? null : NextSteps(trace, html));
-        }
-        else
-        {
-            Verdict? broken = verdicts.Find(verdict => verdict.Broken is not (null or Rule.Timeout));
-            if (broken is not null)
-            {
-                Write(html, LabFiles.Html(broken));
-            }
-
-            if (((broken is null ? html : null) ?? trace) is { } unused)
-            {
-                LabSettings.Report($"there is no counterexample, so {unused} was not written");
-            }
-        }
-
+        Console.Out.Write(Draw(verdicts, trace, html) is { } next && !isJson ? next : null);
         return verdicts.Min(verdict => verdict.Broken) switch
         {
             null => ExitCode.Done,
@@ -116,6 +97,32 @@ internal static class LabVerb
             Rule.Timeout => ExitCode.Unreachable,
             _ => ExitCode.Failed,
         };
+    }
+
+    /// <summary>Writes the trace and the page.</summary>
+    /// <returns>What to do with them, if anything.</returns>
+    private static string? Draw(List<Verdict> verdicts, string? trace, string? html)
+    {
+        if (verdicts.Find(verdict => verdict.Steps > 0) is { } failed)
+        {
+            Write(trace, LabFiles.Trace(failed));
+            Write(html, LabFiles.Html(failed));
+            return NextSteps(trace, html);
+        }
+
+        Verdict? shown = verdicts.Find(verdict => verdict.Broken is not (null or Rule.Timeout))
+            ?? verdicts.Find(verdict => verdict.Film.Count > 0);
+        if (shown is not null)
+        {
+            Write(html, shown.Broken is null ? LabFiles.ExampleHtml(shown) : LabFiles.Html(shown));
+        }
+
+        if (((shown is null ? html : null) ?? trace) is { } unused)
+        {
+            LabSettings.Report($"there is no counterexample, so {unused} was not written");
+        }
+
+        return shown is { Broken: null } ? $"To view a run that passed in a browser: open {html}\n" : null;
     }
 
     // Python 2 and the Microsoft Store's placeholder do start, and then look like a node that crashed.

@@ -14,6 +14,9 @@ public sealed record GradingOptions
     /// <summary>The last seed, inclusive.</summary>
     public ulong LastSeed { get; init; } = 1_000;
 
+    /// <summary>Whether a pass comes with a run to draw.</summary>
+    public bool HasExample { get; init; }
+
     /// <summary>The only group size to try; null for two to five clients.</summary>
     public int? Clients { get; init; }
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Blockchain.Lab.Pictures;
 using Blockchain.Lab.Programs;
 using Blockchain.Lab.Schedules;
@@ -21,6 +22,7 @@ internal sealed class LevelRun : IDisposable
     private readonly Search _search;
     private readonly SearchTotals _totals = new();
     private Counterexample? _failure;
+    private Trial? _example;
     private string? _remark;
     private ulong _seedsDone;
     private bool _isStallCutShort;
@@ -44,7 +46,16 @@ internal sealed class LevelRun : IDisposable
 
     private int Turns => _search.MinClients == Search.Few ? _level.Turns : 1;
 
-    private string Scope => $"{_search.MinClients} clients with {(Turns == 1 ? "1 entry" : $"{Turns} entries")} each";
+    private string Scope => _level.Snapshots > 0
+        ? $"{_options.Clients?.ToString(CultureInfo.InvariantCulture) ?? "2 or 3"} clients with 1 payment"
+        : $"{_search.MinClients} clients with {(Turns == 1 ? "1 entry" : $"{Turns} entries")} each";
+
+    // Some mistakes in a snapshot need a client with two incoming links. Each client is the payer in turn.
+    private IEnumerable<int[]> ExhaustedTurns => _level.Snapshots == 0
+        ? [Search.Each(_search.MinClients, Turns)]
+        : from clients in _options.Clients is { } only ? [only] : new[] { Search.Few, Search.Many }
+          from payer in Enumerable.Range(0, Math.Min(clients, Search.Many))
+          select Enumerable.Range(0, clients).Select(client => client == payer ? 1 : 0).ToArray();
 
     /// <summary>Searches or replays.</summary>
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
@@ -89,22 +100,13 @@ internal sealed class LevelRun : IDisposable
         return new Verdict(_level, gap is null ? summary : $"{summary}; {gap}")
         {
             Remark = "Run without --replay to search all schedules.",
+            Example = Illustrate(trial),
         };
     }
 
     private Verdict Explore()
     {
-        if (_search.Every(Search.Each(_search.MinClients, Turns)) is { } found)
-        {
-            // Breadth-first search gives the shortest schedule, unless retransmissions add steps at the end.
-            _failure = new Counterexample(
-                found, _search.IsWhole && !_level.HasLoss ? $"Shortest schedule of {Scope}" : ShortestFound)
-            {
-                CanShrink = _level.HasLoss,
-            };
-        }
-
-        (_totals.States, _totals.Complete) = (_search.States, _search.IsWhole);
+        Exhaust();
 
         // Keep going after an order or clock violation: a safety or liveness violation is the one to report.
         for (ulong seed = _options.FirstSeed; _failure is not { Trial.IsOver: true }; seed++)
@@ -121,7 +123,7 @@ internal sealed class LevelRun : IDisposable
             RunStalls();
         }
 
-        if (_level.Checks.HasFlag(Checks.Liveness))
+        if (_level.Checks.HasFlag(Checks.Liveness) && _level.Snapshots == 0)
         {
             int[] sizes = _options.Clients is { } only ? [only] : [Search.Few, Search.Many, 4, 5];
             foreach (int clients in sizes.TakeWhile(_ => _failure is not { Trial.IsOver: true }))
@@ -132,6 +134,24 @@ internal sealed class LevelRun : IDisposable
 
         RunLongSchedules();
         return _failure is null ? Pass() : Explain(IsolateCrash(Shrink(_failure)));
+    }
+
+    private void Exhaust()
+    {
+        _totals.Complete = true;
+        foreach (int[] turns in ExhaustedTurns.TakeWhile(_ => _failure is null))
+        {
+            if (_search.Every(turns) is { } found)
+            {
+                // Breadth-first search gives the shortest schedule, unless retransmissions add steps at the end.
+                bool isShortest = !_level.HasLoss && _level.Snapshots == 0;
+                string title = _search.IsWhole && isShortest ? $"Shortest schedule of {Scope}" : ShortestFound;
+                _failure = new Counterexample(found, title) { CanShrink = !isShortest };
+            }
+
+            _totals.States += _search.States;
+            _totals.Complete &= _search.IsWhole;
+        }
     }
 
     // They come last, because any other schedule that shows the same mistake is easier to read.
@@ -221,6 +241,7 @@ internal sealed class LevelRun : IDisposable
             Trial trial = _search.Run(seed, clients);
             _totals.Add(trial);
             _remark ??= trial.Remark;
+            _example = _options.HasExample ? Examples.Better(_example, trial) : null;
             if (IsWorse(trial))
             {
                 _failure = new Counterexample(trial, ShortestFound, seed) { CanShrink = true };
@@ -243,7 +264,9 @@ internal sealed class LevelRun : IDisposable
         }
 
         _failure = found with { Trial = Shrinker.Shrink(_search, found.Trial, found.Rule) };
-        return found.Seed is null ? _failure : found with { Trial = _search.Tighten(_failure.Trial, found.Rule) };
+        return found.Seed is null || _level.Snapshots > 0
+            ? _failure
+            : found with { Trial = _search.Tighten(_failure.Trial, found.Rule) };
     }
 
     // The search reuses processes, so the standard error of one that crashed includes other schedules.
@@ -264,19 +287,37 @@ internal sealed class LevelRun : IDisposable
     {
         _failure = failure;
         Confirm(failure.Trial);
+        return CaptureStderr(failure.Trial)
+            ? failure.ToVerdict()
+            : failure.ToVerdict() with { Remark = "The node's standard error could not be captured." };
+    }
+
+    private Trial? Illustrate(Trial? passed)
+    {
+        if (passed is null || !_options.HasExample)
+        {
+            return null;
+        }
+
+        CaptureStderr(passed);
+        return passed;
+    }
+
+    private bool CaptureStderr(Trial trial)
+    {
         try
         {
-            foreach (Life life in StartWithStderr is null ? [] : failure.Trial.Lives)
+            foreach (Life life in StartWithStderr is null ? [] : trial.Lives)
             {
                 StderrCapture.Fill(life, file => _nodes.Adopt(StartWithStderr!(file)));
             }
+
+            return true;
         }
         catch (Exception fault) when (fault is ProgramFaultException or IOException or UnauthorizedAccessException)
         {
-            return failure.ToVerdict() with { Remark = "The node's standard error could not be captured." };
+            return false;
         }
-
-        return failure.ToVerdict();
     }
 
     private void Confirm(Trial trial) => trial.Lives.ToList().ForEach(_nodes.Confirm);
@@ -287,10 +328,13 @@ internal sealed class LevelRun : IDisposable
         string seeds = $" (seeds {_options.FirstSeed}..{_options.LastSeed})";
         string? checks = _level.Checks == Checks.All ? null : $"; checked only {CheckNames.Format(_level.Checks)}";
         string? gap = Unchecked(_totals.UnorderedEntries, _totals.Entries, _search.DropsCopies);
+        string unit = _level.Snapshots > 0
+            ? "snapshot"
+            : $"entry (Lamport: {string.Join('/', costs.Keys.Select(clients => 3 * (clients - 1)))})";
         string summary = $"{(_totals.Complete ? "every schedule" : "some schedules")} of {Scope} "
             + $"({_totals.States:n0} states) and {_totals.Schedules:n0} random schedules of "
-            + $"{string.Join('/', costs.Keys)} clients{seeds}; {string.Join('/', costs.Values)} messages per entry "
-            + $"(Lamport: {string.Join('/', costs.Keys.Select(clients => 3 * (clients - 1)))}){checks}"
+            + $"{string.Join('/', costs.Keys)} clients{seeds}; {string.Join('/', costs.Values)} messages per {unit}"
+            + checks
             + $"; {_totals.LongSchedules} long schedules"
             + (_totals.FairSchedules > 0 ? $"; no starvation in {_totals.FairSchedules} fair schedules" : null)
             + (_level.HasLoss && !_isStallCutShort ? $"; outages of up to {Stall.MaxTicks:n0} ticks" : null)
@@ -299,7 +343,14 @@ internal sealed class LevelRun : IDisposable
 
         // A clock that seems not to advance may only have waited in the node's queue.
         string? remark = _search.HasExcusedClock ? null : _remark;
-        return new Verdict(_level, summary) { SeedText = seeds, Remark = remark, Searched = _totals, Unchecked = gap };
+        return new Verdict(_level, summary)
+        {
+            SeedText = seeds,
+            Remark = remark,
+            Searched = _totals,
+            Unchecked = gap,
+            Example = Illustrate(_example),
+        };
     }
 
     private string? Unchecked(long unordered, long entries, bool hasDroppedCopies)

@@ -22,14 +22,14 @@ public sealed class SearchTotals
     /// <summary>Fair schedules run to look for starvation.</summary>
     public int FairSchedules { get; internal set; }
 
-    /// <summary>Mean messages per entry in the random schedules, by number of clients.</summary>
+    /// <summary>Mean messages per entry or snapshot in the random schedules, by number of clients.</summary>
     public IReadOnlyDictionary<int, double> MessagesPerEntry => _costs.ToDictionary(
         cost => cost.Key, cost => Math.Round((double)cost.Value.Messages / Math.Max(1, cost.Value.Entries), 1));
 
     /// <summary>Fixed schedules run with a long outage or a long hold of the lock.</summary>
     public int StalledSchedules { get; internal set; }
 
-    /// <summary>Entries in the random schedules.</summary>
+    /// <summary>Entries or snapshots in the random schedules.</summary>
     public long Entries => _costs.Values.Sum(cost => cost.Entries);
 
     /// <summary>Those whose request showed no timestamp, so that their order could not be checked.</summary>

@@ -19,8 +19,10 @@ public sealed record Verdict(Level Level, string Summary)
     /// <summary>The seed that found it; null when it takes none.</summary>
     public ulong? Seed { get; init; }
 
-    /// <summary>The same schedule for the live picture; empty when there is none.</summary>
-    public IReadOnlyList<TraceEvent> Film => Steps == 0 ? [] : [.. Pictures.Film.Of(Schedule!, Summary)];
+    /// <summary>That schedule, or the example of a pass, for the web UI; empty when there is none.</summary>
+    public IReadOnlyList<TraceEvent> Film => (Schedule ?? Example) is { Steps.Count: > 0 } trial
+        ? [.. Pictures.Film.Of(trial, Broken is null ? null : Summary)]
+        : [];
 
     /// <summary>What a program that broke the interface was given and printed, such as a traceback; otherwise null.
     /// </summary>
@@ -54,8 +56,16 @@ public sealed record Verdict(Level Level, string Summary)
 
     internal Trial? Schedule { get; init; }
 
+    /// <summary>A run that passed, if <see cref="GradingOptions.HasExample"/> asked for one.</summary>
+    internal Trial? Example { get; init; }
+
     /// <summary>The only part of the summary or explanation that names seeds.</summary>
     internal string? SeedText { get; init; }
+
+    /// <summary>Adds the schedule and the cuts of <see cref="Film"/>, which must exist, to a trace's first line.
+    /// </summary>
+    public string AddToHeader(string header) =>
+        SavedSchedule.Of(Schedule ?? Example!).AddToHeader(Pictures.Film.AddCuts(Schedule ?? Example!, header));
 
     /// <summary>The verdict as a student may see it when the seeds are unpublished.</summary>
     public Verdict WithoutSeeds() => SeedText is null ? this : this with

@@ -23,11 +23,13 @@ internal static class Diagram
                 length <= MostUnfolded || number == length || !IsBareAcknowledgment(trial.Steps[number - 1])),
         ];
         bool hasGap = excerpt is null && unfolded.Length > MostSteps;
+        Cut? cut = trial.Cuts is [var only] ? only : null;
+        HashSet<Sent> crossing = [.. cut?.Crossing ?? []];
         (int Number, int Client, string[] Lines)[] steps =
         [
             .. from number in hasGap ? [.. unfolded[..FirstSteps], .. unfolded[^(MostSteps - FirstSteps)..]] : unfolded
                let step = trial.Steps[number - 1]
-               select (number, step.Client, Describe(step).ToArray()),
+               select (number, step.Client, Describe(step, crossing).ToArray()),
         ];
         int[] widths =
         [
@@ -46,10 +48,12 @@ internal static class Diagram
 
             for (int i = 0; i < lines.Length; i++)
             {
-                Add(i == 0 ? $"{number,4}" : string.Empty, column => column == client ? lines[i] : "  |");
+                Add(i == 0 ? $"{number,4}" : string.Empty, column =>
+                    column == client ? lines[i] : cut?.IsAfter(column, number) == true ? "  :" : "  |");
             }
         }
 
+        text.Append(Legend(trial, cut));
         if (unfolded.Length < length)
         {
             text.Append($"       not shown: steps that only receive an acknowledgment ({length - unfolded.Length})\n");
@@ -75,15 +79,20 @@ internal static class Diagram
         }
     }
 
+    private static string Legend(Trial trial, Cut? cut) =>
+        (cut is { Records.Count: > 0 } ? $"       | is before the cut of snapshot {cut.Id}, and : is after it\n" : null)
+        + (trial.Level.IsDirected ? $"       links: {trial.Branches!.Links}\n" : null);
+
     // With a clock or another name, it may be a reply that the algorithm needs.
     private static bool IsBareAcknowledgment(Step step) =>
         step is { Got.Message: { Clock: null } got, Out: [], IsEntry: false }
         && got.Kind.StartsWith("ack", StringComparison.OrdinalIgnoreCase);
 
-    private static IEnumerable<string> Describe(Step step)
+    private static IEnumerable<string> Describe(Step step, HashSet<Sent> crossing)
     {
-        yield return step.What;
-        foreach (IGrouping<string, Sent> same in step.Out.GroupBy(one => one.Name))
+        bool crosses = step.Out.Append(step.Got).OfType<Sent>().Any(crossing.Contains);
+        yield return crosses ? $"{step.What} (crosses the cut)" : step.What;
+        foreach (IGrouping<string, Sent> same in step.Out.Where(one => one.Amount is null).GroupBy(one => one.Name))
         {
             IEnumerable<string> recipients = same.Select(one => one.IsSurplus ? $"{one.To} (lost)" : $"{one.To}");
             yield return $"  sends {same.Key} to {string.Join(", ", recipients)}";
@@ -92,6 +101,11 @@ internal static class Diagram
         if (step.IsEntry)
         {
             yield return "  ENTERS";
+        }
+
+        foreach (string line in step.Snapshot)
+        {
+            yield return $"  {line}";
         }
 
         IEnumerable<string> note = step.Note?.Split('\n').SelectMany(text => Wrap("note: ", text)) ?? [];

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Blockchain.Core.Exclusion;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
@@ -13,8 +14,8 @@ internal static class Film
     private const int StepMs = 100;
 
     /// <summary>Makes it.</summary>
-    /// <param name="violation">The broken rule.</param>
-    public static IEnumerable<TraceEvent> Of(Trial trial, string violation)
+    /// <param name="violation">The broken rule; null for a run that passed.</param>
+    public static IEnumerable<TraceEvent> Of(Trial trial, string? violation)
     {
         int[] clients = [.. Enumerable.Range(1, trial.Count)];
         foreach (int client in clients)
@@ -46,17 +47,40 @@ internal static class Film
             else
             {
                 yield return Draw(step, now, sent => new TracedMessage(
-                    sent.Message!.Kind.ToUpperInvariant(), sent.From, sent.To, sent.About)
+                    (trial.Branches is null ? sent.Message!.Kind : sent.Name).ToUpperInvariant(), sent.From, sent.To,
+                    sent.About)
                 {
                     Epoch = 1,
                     Seq = places[sent],
-                    Clock = sent.Message.Clock ?? 0,
+                    Clock = sent.Message!.Clock ?? 0,
                     IsLost = sent.IsSurplus || (trial.Level.HasLoss && sent.IsLost),
                 });
             }
         }
 
-        yield return new TraceEvent.Verdict(now + StepMs, $"{violation} {excerpt?.Sequel}".TrimEnd());
+        yield return new TraceEvent.Verdict(
+            now + StepMs, violation is null ? null : $"{violation} {excerpt?.Sequel}".TrimEnd());
+    }
+
+    /// <summary>At a snapshot level, adds to a trace's first line when each client records, and when the money is sent
+    /// that crosses each cut.</summary>
+    public static string AddCuts(Trial trial, string header)
+    {
+        if (trial.Branches is null)
+        {
+            return header;
+        }
+
+        JsonNode root = JsonNode.Parse(header)!;
+        root["snapshots"] = new JsonArray([.. trial.Cuts.Select(cut => new JsonObject
+        {
+            ["id"] = cut.Id,
+            ["records"] = new JsonArray([.. cut.Records.Select(record => Moment(record.Key, record.Value.Step))]),
+            ["crossing"] = new JsonArray([.. cut.Crossing.Select(sent => Moment(sent.From, sent.Step))]),
+        })]);
+        return root.ToJsonString();
+
+        static JsonObject Moment(int client, int step) => new() { ["p"] = client, ["t"] = step * StepMs };
     }
 
     private static ClientStep Draw(Step step, double now, Func<Sent, TracedMessage> message) =>
@@ -72,7 +96,9 @@ internal static class Film
             Epoch = 1,
             IsInside = step.IsInside,
             Queue = step.HasRequest ? [new QueueEntry(step.Token ?? new Token(0, step.Client), [], 0, 0)] : [],
-            Node = new NodeOutput(step.What, step.Note, step.Lives[^1].Answer.FinalStderr ?? step.Stderr),
+            Node = new NodeOutput(
+                string.Join("; ", [step.What, .. step.Snapshot]), step.Note,
+                step.Lives[^1].Answer.FinalStderr ?? step.Stderr),
         };
 
     private static IEnumerable<ClientEvent> Tell(Step step, Token token)

@@ -13,6 +13,9 @@ internal sealed record Message(int To, string Kind, long? Clock, string Fields)
     /// <summary>Its kind, and then its other text fields with their paths, any of which may name the message.</summary>
     public IReadOnlyList<string> Labels { get; init; } = [];
 
+    /// <summary>Its "id", by which a diagram tells the markers of two snapshots apart.</summary>
+    public long? Id { get; init; }
+
     /// <summary>Whether another message says the same to the same client.</summary>
     public bool IsCopyOf(Message? other) => To == other?.To && Fields == other.Fields;
 }
@@ -34,10 +37,16 @@ internal sealed record Answer(
     /// <summary>The end of the standard error of a program that exited or hung instead of responding.</summary>
     public IReadOnlyList<string>? FinalStderr { get; init; }
 
+    /// <summary>The snapshot for which it records its state in this step.</summary>
+    public long? Record { get; init; }
+
+    /// <summary>Its finished part of a snapshot.</summary>
+    public Report? Report { get; init; }
+
     /// <summary>What makes two answers the same. Messages to different clients have no order, since many languages
     /// keep their sets in none.</summary>
-    public string Meaning =>
-        $"{Enter} {Chain} {Fault} {string.Join(' ', Send.Select(message => message.To + message.Fields))}";
+    public string Meaning => $"{Enter} {Chain} {Record} {Report?.Id} {Report} {Fault} "
+        + string.Join(' ', Send.Select(message => message.To + message.Fields));
 
     /// <summary>Reads an answer.</summary>
     /// <param name="line">What the program printed.</param>
@@ -73,14 +82,17 @@ internal sealed record Answer(
     }
 
     /// <summary>Whether a response cannot have this field.</summary>
-    public static bool IsUnknown(string key) => key is not ("send" or "enter" or "note" or "chain");
+    public static bool IsUnknown(string key) =>
+        key is not ("send" or "enter" or "note" or "chain" or "record" or "report");
 
     private static Answer ReadObject(string line, string question, int me, int count)
     {
         JsonObject answer = Parse(line, question);
         if (answer.Select(field => field.Key).FirstOrDefault(IsUnknown) is { } key)
         {
-            throw Refuse($"unknown field \"{key}\"; a response can have send, enter, note and chain", LookalikeHint);
+            throw Refuse(
+                $"unknown field \"{key}\"; a response can have send, enter, note, chain, record and report",
+                LookalikeHint);
         }
 
         JsonNode? enter = answer["enter"];
@@ -96,47 +108,56 @@ internal sealed record Answer(
 
         IEnumerable<Message> send = (answer["send"] as JsonArray ?? []).Select(one =>
             one is JsonObject message
-                ? ReadMessage(message)
+                ? ReadMessage(message, line, me, count)
                 : throw Refuse("\"send\" must contain only objects"));
         return new Answer(
             [.. send.OrderBy(message => message.To)],
             enter?.GetValue<bool>() ?? false,
             answer["note"] is { } note ? Characters.Plain(note.ToString()) : null,
             answer["chain"] is { } chain ? ByValue(chain) : null,
-            line);
-
-        Message ReadMessage(JsonObject message)
+            line)
         {
-            if (Numbers.Integer(message["to"]) is not { } receiver || receiver < 1 || receiver > count
-                || receiver == me)
-            {
-                throw Refuse($"\"to\" must be the number of another client, and this is client {me} of {count}");
-            }
+            Record = answer["record"] is not { } id ? null
+                : Numbers.Integer(id) ?? throw Refuse("\"record\" must be the id of a snapshot"),
+            Report = answer["report"] is not { } report ? null
+                : Report.Read(report, count) ?? throw Refuse($"\"report\" must look like {Report.Example}"),
+        };
 
-            if (message.ContainsKey("type"))
-            {
-                throw Refuse("put the message's name in \"kind\"; \"type\" is reserved");
-            }
+        ProgramFaultException Refuse(string why, string? hint = null) => Refusal(line, why, hint);
+    }
 
-            long? clock = Numbers.Integer(message["clock"]);
-            if (clock is null && message["clock"] is not null)
-            {
-                throw Refuse("\"clock\" must be an integer");
-            }
-
-            string kind = Characters.Plain(message["kind"]?.ToString() ?? "message");
-            message.Remove("to");
-            message.Remove("from");
-            string fields = string.Concat(Fields(message).Select(field => $",{field}"));
-            return new Message((int)receiver, kind, clock, fields)
-            {
-                Labels = [kind, .. TextFields(message, string.Empty).Order(StringComparer.Ordinal)],
-            };
+    private static Message ReadMessage(JsonObject message, string line, int me, int count)
+    {
+        if (Numbers.Integer(message["to"]) is not { } receiver || receiver < 1 || receiver > count || receiver == me)
+        {
+            throw Refusal(
+                line, $"\"to\" must be the number of another client, and this is client {me} of {count}");
         }
 
-        ProgramFaultException Refuse(string why, string? hint = null) =>
-            new($"{why}:\n    {Characters.Plain(line)}" + (hint is null ? null : $"\n{hint}"));
+        if (message.ContainsKey("type"))
+        {
+            throw Refusal(line, "put the message's name in \"kind\"; \"type\" is reserved");
+        }
+
+        long? clock = Numbers.Integer(message["clock"]);
+        if (clock is null && message["clock"] is not null)
+        {
+            throw Refusal(line, "\"clock\" must be an integer");
+        }
+
+        string kind = Characters.Plain(message["kind"]?.ToString() ?? "message");
+        message.Remove("to");
+        message.Remove("from");
+        string fields = string.Concat(Fields(message).Select(field => $",{field}"));
+        return new Message((int)receiver, kind, clock, fields)
+        {
+            Id = Numbers.Integer(message["id"]),
+            Labels = [kind, .. TextFields(message, string.Empty).Order(StringComparer.Ordinal)],
+        };
     }
+
+    private static ProgramFaultException Refusal(string line, string why, string? hint = null) =>
+        new($"{why}:\n    {Characters.Plain(line)}" + (hint is null ? null : $"\n{hint}"));
 
     /// <summary>The fields of an object, always in the same order: in many languages a map has another one in each
     /// run.</summary>

@@ -26,10 +26,11 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
     }
 
     /// <summary>A client that has just begun.</summary>
-    public Life Begin(int client, int count)
+    /// <param name="fields">Further fields of "init", each after a comma.</param>
+    public Life Begin(int client, int count, string? fields = null)
     {
         string all = string.Join(',', Enumerable.Range(1, count));
-        string input = $$"""{"type":"init","me":{{client}},"all":[{{all}}]}""";
+        string input = $$"""{"type":"init","me":{{client}},"all":[{{all}}]{{fields}}}""";
         return _births.TryGetValue(input, out Life? life)
             ? life
             : _births[input] = Ask(null, input, client, count);

@@ -12,7 +12,16 @@ public enum Rule
     /// <summary>All have the chain that the bank made.</summary>
     Chain,
 
-    /// <summary>Who wants to enter does so in the end, and messages come to an end.</summary>
+    /// <summary>The steps that record a snapshot form a consistent cut.</summary>
+    Cut,
+
+    /// <summary>Each reported balance is the one at the cut.</summary>
+    Balance,
+
+    /// <summary>Each reported channel has the money that crosses the cut.</summary>
+    Channel,
+
+    /// <summary>Who wants to enter does so in the end, each snapshot is reported, and messages stop.</summary>
     Progress,
 
     /// <summary>The least request enters first.</summary>

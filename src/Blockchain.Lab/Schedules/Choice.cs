@@ -27,6 +27,12 @@ internal enum EventKind
     /// <summary>A link has been down, and has lost every message in flight.</summary>
     Outage,
 
+    /// <summary>A client sends money to another.</summary>
+    Pay,
+
+    /// <summary>A client is told to start the next snapshot.</summary>
+    Snapshot,
+
     /// <summary>A client sends messages as it starts. This is never a choice.</summary>
     Start,
 }
@@ -43,6 +49,9 @@ internal readonly record struct Choice(EventKind Kind, int Client, int From = 0,
 
     /// <summary>The length of a run of ticks; 1 for any other event.</summary>
     public int Ticks { get; init; } = 1;
+
+    /// <summary>The recipient of a payment; 0 for any other event.</summary>
+    public int To { get; init; }
 
     /// <summary>Whether it concerns one message.</summary>
     public bool HasMessage => Kind is EventKind.Deliver or EventKind.Repeat or EventKind.Lose;

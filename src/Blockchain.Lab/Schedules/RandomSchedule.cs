@@ -8,6 +8,7 @@ internal sealed class RandomSchedule
     private const int MaxChoices = 400;
     private const int MaxLongChoices = 1_200;
     private const int MinLongTurns = 10;
+    private const int MostPayments = 6;
 
     // Fewer than the messages of a link that a schedule can choose from, so that the others still arrive.
     private const int HeldPerLink = 2;
@@ -34,13 +35,17 @@ internal sealed class RandomSchedule
 
     private bool IsLong { get; init; }
 
+    // The client that makes nearly all requests until it has none left; 0 for none.
+    private int Busy { get; init; }
+
     private int Stride => _trial.Count + 1;
 
     /// <summary>Runs a seed to its end or to a broken rule.</summary>
     public static Trial Run(Search search, ulong seed, int clients)
     {
         Prng prng = new(seed);
-        Trial trial = search.Begin(Search.Each(clients, prng.Between(1, Search.MostTurns)));
+        int mostTurns = search.Level.Snapshots > 0 ? MostPayments : Search.MostTurns;
+        Trial trial = Begin(search, prng, clients, prng.Between(1, mostTurns));
         RandomSchedule schedule = new(trial, prng);
         bool hasStall = trial.Level.HasLoss && seed % StallInterval == 0;
         if (hasStall)
@@ -62,11 +67,15 @@ internal sealed class RandomSchedule
         // With more entries, a request that chance keeps back could count as starving.
         int mostTurns = Wait.OvertakesPerClient * clients / (clients - 1);
         Prng prng = new(seed);
-        Trial trial = search.Begin(Search.Each(clients, prng.Between(MinLongTurns, mostTurns)));
-        new RandomSchedule(trial, prng) { IsLong = true }.Advance(MaxLongChoices, awaitsTimers: true);
+        Trial trial = Begin(search, prng, clients, prng.Between(MinLongTurns, mostTurns));
+        int busy = !trial.Level.IsOrdered && prng.PerMille(600) ? prng.Between(1, clients) : 0;
+        new RandomSchedule(trial, prng) { IsLong = true, Busy = busy }.Advance(MaxLongChoices, awaitsTimers: true);
         trial.Settle();
         return trial;
     }
+
+    private static Trial Begin(Search search, Prng prng, int clients, int turns) => search.Begin(
+        Search.Each(clients, turns), links: search.Level.IsDirected ? Links.Random(prng, clients) : null);
 
     /// <param name="awaitsTimers">Whether to go on when only a timer can make progress.</param>
     /// <param name="stall">A stall whose links are already down.</param>
@@ -75,7 +84,10 @@ internal sealed class RandomSchedule
         for (int end = _trial.Choices.Count + choices; !_trial.IsOver && _trial.Choices.Count < end;)
         {
             List<Choice> possible = _trial.Possible().FindAll(IsUp);
-            if (possible.Count > 0)
+
+            // A new request might free a client that is stuck, and so hide the mistake.
+            bool isStuck = IsLong && _trial.IsAnyWaiting && possible.TrueForAll(one => one.Kind == EventKind.Want);
+            if (possible.Count > 0 && !isStuck)
             {
                 _trial.Apply(Hold(Pick(possible)));
                 Disturb(IsUp);
@@ -136,8 +148,12 @@ internal sealed class RandomSchedule
 
     private int Weight(Choice choice) => choice.Kind switch
     {
+        // A busy client's release and next request are in flight together, and no other traffic follows them.
+        EventKind.Want when Busy > 0 => choice.Client == Busy ? 400 : 1,
+        _ when Busy > 0 => 40,
         EventKind.Deliver => _linkWeights[(choice.From * Stride) + choice.Client],
-        EventKind.Want => _wantWeight,
+        EventKind.Want or EventKind.Pay => _wantWeight,
+        EventKind.Snapshot => IsLong ? 1 : 2,
         _ => 4,
     };
 }

@@ -21,7 +21,7 @@ public sealed partial class SavedSchedule
     private SavedSchedule(Content content)
     {
         _content = content;
-        Level level = Level.All.FirstOrDefault(level => level.Name == content.Level)
+        Level level = Level.Known.FirstOrDefault(level => level.Name == content.Level)
             ?? throw new FormatException("its schedule has an unknown level");
         Level = level with { Checks = CheckNames.Parse(content.Checks) };
         _kinds = [.. content.Events.Select(one => ParseKind(one.Kind))];
@@ -33,6 +33,20 @@ public sealed partial class SavedSchedule
         if (content.MaxCopies < 1)
         {
             throw new FormatException("its schedule allows no message on a link");
+        }
+
+        if (level.Snapshots > 0
+            && !_kinds.All(kind => kind is EventKind.Pay or EventKind.Snapshot or EventKind.Deliver))
+        {
+            throw new FormatException("its schedule has an event that its level does not have");
+        }
+
+        if (content.Links is { } links && !(links.Length == content.Clients
+            && links.Index().All(from =>
+                from.Item?.All(to => to >= 1 && to <= links.Length && to != from.Index + 1) == true)
+            && new Links(links).IsConnected))
+        {
+            throw new FormatException("its schedule has links that do not connect its clients");
         }
     }
 
@@ -76,9 +90,10 @@ public sealed partial class SavedSchedule
         [
             .. trial.Choices.Select(one => new Event(
                 JsonNamingPolicy.CamelCase.ConvertName($"{one.Kind}"), one.Client, one.From, one.Cause, one.Place,
-                trial.MessageOf(one)?.Kind, one.Ticks > 1 ? one.Ticks : null)),
+                trial.MessageOf(one)?.Kind, one.Ticks > 1 ? one.Ticks : null, one.To)),
         ],
-        trial.MaxCopies));
+        trial.MaxCopies,
+        trial.Branches?.Links.Outgoing));
 
     /// <summary>Applies each event that is still possible, then lets the run finish on a reliable network.</summary>
     internal (Trial Trial, int Applied) Play(Search search)
@@ -104,7 +119,8 @@ public sealed partial class SavedSchedule
 
     private (Trial Trial, int Applied) ApplyEvents(Search search)
     {
-        Trial trial = search.Begin(Search.Unlimited(_content.Clients));
+        Trial trial = search.Begin(
+            Search.Unlimited(_content.Clients), links: _content.Links is { } links ? new Links(links) : null);
         trial.MaxCopies = _content.MaxCopies ?? (search.DropsCopies ? Trial.CopiesPerLink : null);
         Dictionary<int, int> positions = [];
         foreach ((int index, Event saved) in _content.Events.Index().TakeWhile(_ => !trial.IsOver))
@@ -115,7 +131,10 @@ public sealed partial class SavedSchedule
                 .Where(one => one.From == saved.From && one.To == saved.Client && one.Message?.Kind == saved.Message)
                 .MaxBy(one => (one.Cause == cause, one.Place == saved.Place));
             Choice choice = new(
-                _kinds[index], saved.Client, saved.From, match?.Cause ?? cause, match?.Place ?? saved.Place);
+                _kinds[index], saved.Client, saved.From, match?.Cause ?? cause, match?.Place ?? saved.Place)
+            {
+                To = saved.To,
+            };
             if (trial.Apply(choice with { Ticks = choice.Kind == EventKind.Tick ? saved.Ticks ?? 1 : 1 }))
             {
                 positions[index] = trial.Choices.Count - 1;
@@ -134,11 +153,14 @@ public sealed partial class SavedSchedule
 
     private sealed record Header(Content? Schedule = null);
 
-    private sealed record Content(string Level, string Checks, int Clients, Event[] Events, int? MaxCopies = null);
+    private sealed record Content(
+        string Level, string Checks, int Clients, Event[] Events, int? MaxCopies = null,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[][]? Links = null);
 
     private sealed record Event(
         string Kind, int Client, int From, int Cause, int Place, string? Message,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Ticks = null);
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Ticks = null,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int To = 0);
 
     [JsonSerializable(typeof(Header))]
     private sealed partial class ScheduleJson : JsonSerializerContext;

@@ -25,6 +25,9 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
     private BacklogProbe? _backlog;
     private bool? _hasSendQueue;
 
+    /// <summary>The level that is searched.</summary>
+    public Level Level => level;
+
     /// <summary>The smallest group that a counterexample may be reduced to.</summary>
     public int MinClients { get; init; } = Few;
 
@@ -54,7 +57,7 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
         (Trial? grave, Trial? light) = (null, null);
         HashSet<string> seen = [];
         Queue<Choice[]> ways = new([[]]);
-        int most = turns.Length > Few ? MostStates / 4 : MostStates; // with three clients each of them costs more
+        int most = turns.Length > Few && turns.Sum() > 1 ? MostStates / 4 : MostStates; // each of them costs more
         while (grave is null && seen.Count < most && ways.TryDequeue(out Choice[]? way))
         {
             Trial there = Begin(turns, rule is { } sought ? (sought, steps) : null);
@@ -89,15 +92,15 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
     }
 
     /// <summary>Starts a schedule.</summary>
-    public Trial Begin(int[] turns, (Rule Rule, int Steps)? sought = null)
+    public Trial Begin(int[] turns, (Rule Rule, int Steps)? sought = null, Links? links = null)
     {
         cancel.ThrowIfCancellationRequested();
-        if (!_isProbed)
+        if (!_isProbed && level.Snapshots == 0)
         {
             (_requestLabel, _isProbed) = (RequestLabel.Of(nodes, level, turns.Length), true);
         }
 
-        Trial trial = new(nodes, level, turns, _requestLabel, HasSendQueue) { Sought = sought };
+        Trial trial = new(nodes, level, turns, _requestLabel, HasSendQueue, links) { Sought = sought };
         if (DropsCopies)
         {
             trial.MaxCopies = Trial.CopiesPerLink;
@@ -126,7 +129,7 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
     public Trial RetryFlood(Func<Trial> run)
     {
         Trial trial = run();
-        if (!trial.IsEndless || trial.MaxCopies is not null)
+        if (!trial.IsEndless || trial.MaxCopies is not null || level.Snapshots > 0)
         {
             return trial;
         }

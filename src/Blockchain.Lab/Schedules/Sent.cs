@@ -39,6 +39,12 @@ internal sealed class Sent(int from, int to, Message? message, Token about, int 
     /// <summary>Whether it has been delivered at least once.</summary>
     public bool HasArrived => Arrival is not null;
 
+    /// <summary>The money that it is; null for a node's own message.</summary>
+    public int? Amount { get; init; }
+
+    /// <summary>The number that follows its kind in <see cref="Name"/>.</summary>
+    public long? Number { get; init; } = message?.Clock;
+
     /// <summary>Whether it was dropped at once; see <see cref="Trial.MaxCopies"/>.</summary>
     public bool IsSurplus { get; init; }
 
@@ -57,5 +63,5 @@ internal sealed class Sent(int from, int to, Message? message, Token about, int 
     /// <summary>As the diagram calls it: "request 1".</summary>
     public string Name => message is null
         ? $"crash notice for {from}"
-        : $"{message.Kind} {message.Clock}".TrimEnd();
+        : $"{message.Kind} {Number}".TrimEnd();
 }

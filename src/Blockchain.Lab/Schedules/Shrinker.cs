@@ -66,9 +66,14 @@ internal sealed class Shrinker
             IEnumerable<Event> others =
                 from one in _events
                 let choice = one.Choice
-                where choice.Client != gone && choice.From != gone
-                select one with { Choice = choice with { Client = Shift(choice.Client), From = Shift(choice.From) } };
-            Try(others, _best.Count - 1);
+                where choice.Client != gone && choice.From != gone && choice.To != gone
+                let shifted = choice with { Client = Shift(choice.Client), From = Shift(choice.From) }
+                select one with { Choice = shifted with { To = Shift(choice.To) } };
+            Links? links = _best.Branches?.Links.Without(gone);
+            if (links?.IsConnected != false)
+            {
+                Try(others, _best.Count - 1, links);
+            }
 
             int Shift(int id) => id > gone ? id - 1 : id;
         }
@@ -156,7 +161,7 @@ internal sealed class Shrinker
         [.. _events.Select(one => one.Index == index ? one with { Choice = choice } : one)];
 
     /// <summary>Replays the events that are still possible, and keeps the result if it is better.</summary>
-    private bool Try(IEnumerable<Event> events, int? clients = null)
+    private bool Try(IEnumerable<Event> events, int? clients = null, Links? links = null)
     {
         if (_inputs > MaxInputs || _steps > MaxSteps)
         {
@@ -164,7 +169,8 @@ internal sealed class Shrinker
         }
 
         int maxSteps = _best.IsEndless ? int.MaxValue : _best.Steps.Count;
-        Trial trial = _search.Begin(Search.Unlimited(clients ?? _best.Count), (_rule, maxSteps));
+        Trial trial = _search.Begin(
+            Search.Unlimited(clients ?? _best.Count), (_rule, maxSteps), links ?? _best.Branches?.Links);
         Dictionary<int, int> positions = new() { [Choice.Start] = Choice.Start };
         foreach ((int index, Choice choice, string? text) in events.TakeWhile(_ => !trial.IsDone))
         {

@@ -22,6 +22,9 @@ internal sealed record Step(int Client, EventKind Kind, string What)
     /// <summary>What the program wrote to standard error.</summary>
     public IReadOnlyList<string> Stderr => Output(life => life.Stderr);
 
+    /// <summary>What it recorded and reported for a snapshot, in words.</summary>
+    public IReadOnlyList<string> Snapshot { get; init; } = [];
+
     /// <summary>Whether it entered in this step.</summary>
     public bool IsEntry { get; init; }
 

@@ -20,26 +20,34 @@ internal sealed class Trial
     private readonly int[] _turns;
     private readonly Member[] _members;
     private readonly Judge _judge;
+    private readonly SnapshotJudge? _snapshotJudge;
     private string _fate = string.Empty;
 
     /// <summary>Begins anew.</summary>
-    /// <param name="turns">For each client, how often it wants to enter, at most.</param>
+    /// <param name="turns">For each client, how often it wants to enter or pays, at most.</param>
     /// <param name="requestLabel">See <see cref="RequestLabel"/>.</param>
     /// <param name="hasSendQueue">See <see cref="SendQueueProbe"/>. It is called only if a verdict depends on it.
     /// </param>
-    public Trial(Nodes nodes, Level level, int[] turns, string? requestLabel = null, Func<bool>? hasSendQueue = null)
+    /// <param name="links">The links at a snapshot level; null for those of <see cref="Links.Of"/>.</param>
+    public Trial(
+        Nodes nodes, Level level, int[] turns, string? requestLabel = null, Func<bool>? hasSendQueue = null,
+        Links? links = null)
     {
         (_nodes, _level, _turns) = (nodes, level, turns);
+        Branches = level.Snapshots > 0 ? new Branches(links ?? Links.Of(level, turns.Length)) : null;
         _members =
         [
-            .. turns.Select((_, place) => new Member(nodes.Begin(place + 1, turns.Length), turns.Length, requestLabel)),
+            .. Enumerable.Range(1, turns.Length).Select(client => new Member(
+                nodes.Begin(client, turns.Length, Branches?.InitFields(client)), turns.Length, requestLabel)),
         ];
         Network = new Network(Count);
         _judge = new Judge(level, _members, Network, hasSendQueue ?? (() => false));
+        _snapshotJudge = Branches is null ? null : new SnapshotJudge(Branches, Network, _judge.Breaches);
         MaxCopies = level.HasLoss ? CopiesPerLink : null;
         Drain = new Drain(this);
         Drain.Renew();
-        foreach (Member who in _members.Where(member => member.Life.Answer.Send.Count > 0))
+        foreach (Member who in _members.Where(member => member.Life.Answer.Send.Count > 0
+            || (Branches is not null && member.Life.Answer is { Record: not null } or { Report: not null })))
         {
             Take(new Step(who.Id, EventKind.Start, "starts") { Lives = [who.Life] }, who.Life.Answer.Send);
         }
@@ -47,6 +55,12 @@ internal sealed class Trial
 
     /// <summary>The messages.</summary>
     public Network Network { get; }
+
+    /// <summary>The cash and the snapshots; null where clients compete for the lock.</summary>
+    public Branches? Branches { get; }
+
+    /// <summary>The snapshots worth drawing: the one that broke a rule, or else all.</summary>
+    public IReadOnlyList<Cut> Cuts => _snapshotJudge?.Broken is { } broken ? [broken] : Branches?.Cuts ?? [];
 
     /// <summary>A link with this many copies of a message drops those of later steps, or a node that retransmits on
     /// every input would flood it. Null for no limit, as on reliable links and in schedules saved without one.
@@ -119,27 +133,27 @@ internal sealed class Trial
     public IEnumerable<Sent> OnTheWay => Network.InFlight;
 
     /// <summary>The number of messages that the nodes have sent.</summary>
-    public int Messages => Network.All.Count(one => one.Message is not null);
+    public int Messages => Network.All.Count(one => one is { Message: not null, Amount: null });
 
-    /// <summary>The number of entries into the critical section.</summary>
-    public int Entries => _judge.Entries;
+    /// <summary>The number of entries into the critical section, or of snapshots.</summary>
+    public int Entries => Branches?.Cuts.Count ?? _judge.Entries;
 
     /// <summary>A harmless departure from the interface or from Lamport's clock rules, if there was one.</summary>
-    public string? Remark => _judge.Remark;
+    public string? Remark => Branches is null ? _judge.Remark : null;
 
     /// <summary>Whether nothing happens any more unless somebody wants to enter, or time passes.</summary>
     public bool IsQuiet => Possible(isEnding: true).Count == 0;
 
     /// <summary>What can happen next.</summary>
-    /// <param name="isEnding">Whether nobody wants to enter any more.</param>
+    /// <param name="isEnding">Whether nobody wants to enter, pays or starts a snapshot any more.</param>
     public List<Choice> Possible(bool isEnding = false)
     {
         List<Choice> all = [];
         foreach (Member one in _members.Where(member => member.State != MemberState.Gone))
         {
-            if (one.State == MemberState.Outside && one.Turns < _turns[one.Id - 1] && !isEnding)
+            if (!isEnding)
             {
-                all.Add(new Choice(EventKind.Want, one.Id));
+                all.AddRange(Initiatives(one));
             }
 
             if (one.State == MemberState.Inside)
@@ -248,7 +262,11 @@ internal sealed class Trial
         int made = Choices.Count;
         SettledFrom = Steps.Count;
         IsEndless = !Drain.Run();
-        if (IsEndless)
+        if (IsEndless && _snapshotJudge is not null)
+        {
+            _snapshotJudge.Endless(Steps.Count);
+        }
+        else if (IsEndless)
         {
             _judge.Endless(Steps, isTimer: !Drain.IsOverdue);
         }
@@ -256,6 +274,7 @@ internal sealed class Trial
         bool isDrained = !IsDone;
         if (isDrained)
         {
+            _snapshotJudge?.End();
             _judge.End(member => _nodes.Step(member.Life, AskChain).Answer);
         }
 
@@ -263,6 +282,22 @@ internal sealed class Trial
         {
             Choices.RemoveRange(made, Choices.Count - made); // it comes to this end by itself
         }
+    }
+
+    /// <summary>What a client can begin now without a message.</summary>
+    private IEnumerable<Choice> Initiatives(Member who)
+    {
+        bool hasTurn = who.State == MemberState.Outside && who.Turns < _turns[who.Id - 1];
+        if (Branches is null)
+        {
+            return hasTurn ? [new Choice(EventKind.Want, who.Id)] : [];
+        }
+
+        IEnumerable<Choice> payments = Branches.Links.Out(who.Id).Where(to => hasTurn && Branches.CanPay(who, to))
+            .Select(to => new Choice(EventKind.Pay, who.Id) { To = to });
+        return Branches.Cuts.Count < _level.Snapshots
+            ? payments.Append(new Choice(EventKind.Snapshot, who.Id))
+            : payments;
     }
 
     private bool Happens(Choice choice, Member who, Sent? got)
@@ -289,6 +324,12 @@ internal sealed class Trial
                     choice, who,
                     _level.HasLedger ? $$"""{"type":"leave","status":"{{who.Status}}"}""" : """{"type":"leave"}""",
                     _level.HasLedger ? $"leaves: {who.Status}" : "leaves");
+            case EventKind.Pay when Initiatives(who).Contains(new Choice(EventKind.Pay, who.Id) { To = choice.To }):
+                return Pay(choice, who, Branches!.Withdraw(who));
+            case EventKind.Snapshot when Branches?.Cuts.Count < _level.Snapshots:
+                int id = Branches.Cuts.Count + 1;
+                Branches.Cuts.Add(new Cut(id, Network));
+                return Give(choice, who, $$"""{"type":"snapshot","id":{{id}}}""", $"starts snapshot {id}");
             case EventKind.Crash:
                 End(who);
                 return true;
@@ -301,6 +342,23 @@ internal sealed class Trial
             default:
                 return false;
         }
+    }
+
+    // The money is on the link before whatever the node sends in response.
+    private bool Pay(Choice choice, Member who, int amount)
+    {
+        Message message = new(choice.To, $"${amount}", null, $",\"amount\":{amount}");
+        Sent money = new(who.Id, choice.To, message, new Token(0, who.Id), Steps.Count + 1)
+        {
+            Amount = amount,
+            Cause = Choices.Count,
+            Place = -1,
+        };
+        Network.Post(money);
+        string what = $"pays {money.Name} to {choice.To}";
+        Give(choice, who, $$"""{"type":"paid","to":{{choice.To}}{{message.Fields}}}""", what);
+        Steps[^1] = Steps[^1] with { Out = [money, .. Steps[^1].Out] };
+        return true;
     }
 
     private bool Lose(Member who, List<Sent> lost)
@@ -323,9 +381,11 @@ internal sealed class Trial
         string? again = got.HasArrived ? " again" : choice.Kind == EventKind.Repeat ? " (duplicated)" : null;
         got.Arrival ??= Steps.Count + 1;
         who.Hear(got);
+        Branches?.Deposit(who.Id, got.Amount ?? 0);
+        string type = got.Amount is null ? "message" : "money";
         return got.Message is { } message
             ? Give(
-                choice, who, $$"""{"type":"message","from":{{got.From}}{{message.Fields}}}""",
+                choice, who, $$"""{"type":"{{type}}","from":{{got.From}}{{message.Fields}}}""",
                 $"receives {got.Name} from {got.From}{again}", got)
             : Give(choice, who, $$"""{"type":"gone","who":{{got.From}}}""", $"learns that {got.From} crashed", got);
     }
@@ -384,11 +444,20 @@ internal sealed class Trial
         long before = who.Clock;
         who.Life = step.Lives[^1];
         who.Clock = send.Max(message => message.Clock) ?? before;
-        _judge.Observe(step.Kind, who, send, step.Got);
+        if (_snapshotJudge is null)
+        {
+            _judge.Observe(step.Kind, who, send, step.Got);
+        }
+        else
+        {
+            step = step with { Snapshot = _snapshotJudge.Observe(who.Id, who.Life.Answer, Steps.Count + 1) };
+        }
+
         List<Sent> sent = [.. send.Select((message, place) => Send(step, who, message, place))];
         sent.ForEach(Network.Post);
         Answer answer = who.Life.Answer;
-        bool isEntry = answer.Enter && who.State != MemberState.Inside && step.Kind != EventKind.Start;
+        bool isEntry = answer.Enter && who.State != MemberState.Inside && step.Kind != EventKind.Start
+            && Branches is null;
         if (answer.Fault is not null)
         {
             _judge.Program(who, answer.Fault);
@@ -419,6 +488,7 @@ internal sealed class Trial
         {
             Cause = step.Kind == EventKind.Start ? Choice.Start : Choices.Count,
             Place = place,
+            Number = Branches is null ? message.Clock : message.Id,
             IsRequest = isRequest,
             IsSurplus = isSurplus,
             Over = who.Over,

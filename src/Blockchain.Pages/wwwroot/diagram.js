@@ -9,6 +9,7 @@ import {
     TOP_ROW, blockWidth, clockWidth, drawBlock, drawCut, drawGap, drawHeld, drawLabel, drawLost, drawMessage, drawNote,
     drawStep, drawTurn, drawView, viewWidth,
 } from "./shapes.js";
+import { drawSnapshot } from "./snapshot.js";
 
 const FIRST_LINE = 84;
 /** Where a client without a line is drawn, so that only its part of the top row shows. */
@@ -129,7 +130,7 @@ export class Diagram {
         this.window.setAttribute("x", head);
         this.window.setAttribute("width", Math.max(0, width - head));
         this.layers.back.replaceChildren(...this.#drawLanes(head, width));
-        const title = isSmall() ? [] : [s("text", { class: "soft", x: 0, y: 21 }, "critical section")];
+        const title = isSmall() || this.run.snapshots ? [] : [s("text", { class: "soft", x: 0, y: 21 }, "critical section")];
         this.layers.heads.replaceChildren(...title, ...order.map(p => this.#drawHead(p)));
     }
 
@@ -226,7 +227,7 @@ export class Diagram {
     }
 
     #isLit(element) {
-        return this.grid.isSlide || element.matches(".late") || this.#lit.has(element.dataset.token);
+        return this.grid.isSlide || this.run.snapshots !== undefined || element.matches(".late") || this.#lit.has(element.dataset.token);
     }
 
     /** Removes what is no longer seen and draws what is new; the rest stays as it is. */
@@ -255,6 +256,9 @@ export class Diagram {
         }
         for (const cut of this.run.cuts.filter(one => one.t <= last && one.to >= first)) {
             wanted.set(`cut ${cut.t}`, ["gaps", () => drawCut(this.grid, cut)]);
+        }
+        for (const snapshot of this.run.snapshots?.filter(one => one.records.length > 0) ?? []) {
+            wanted.set(`snapshot ${snapshot.id}`, ["gaps", () => drawSnapshot(this.grid, snapshot)]);
         }
     }
 

@@ -67,6 +67,8 @@ export class History {
     verdict = null;
     /** Whether the steps are those of a student's node, whose queue is unknown. */
     isLab = false;
+    /** @type {import("./snapshot.js").Snapshot[] | undefined} Defined at the lab's snapshot levels, which have no lock. */
+    snapshots;
 
     get first() {
         return this.times[0] ?? 0;

@@ -1,4 +1,4 @@
-// A lab counterexample shows what the student's node reported, and assumes nothing about its algorithm.
+// A run of the lab shows what the student's node reported, and assumes nothing about its algorithm.
 import { h, who } from "./dom.js";
 
 /** @typedef {import("./history.js").History} History */

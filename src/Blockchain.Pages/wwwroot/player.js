@@ -12,6 +12,7 @@ import { Overview } from "./overview.js";
 import { Replicas, lateMessages } from "./replicas.js";
 import { Rows } from "./rows.js";
 import { saveMenu } from "./saving.js";
+import { crossingMoney } from "./snapshot.js";
 import { spaceLiveStep } from "./spacing.js";
 import { stepTable } from "./steps.js";
 
@@ -69,6 +70,7 @@ export class Player {
     constructor(host, run, options) {
         this.run = run;
         this.options = options;
+        crossingMoney(run).forEach(one => Object.assign(one, { isCause: true }));
         if (run.verdict?.violation) {
             explain(run).causes.forEach(one => Object.assign(one, { isCause: true }));
         }
@@ -130,7 +132,9 @@ export class Player {
         this.notes = new Notes(run);
         this.replicas = new Replicas(run);
         this.steps = stepTable(run);
-        const words = { request: "request", reply: "reply", release: "release", ...!run.isLab && { bank: "bank call" }, waits: "waiting", inside: "holds lock" };
+        const words = run.snapshots
+            ? { request: "money or message", cause: "money that crosses the cut", snapshot: "cut" }
+            : { request: "request", reply: "reply", release: "release", ...!run.isLab && { bank: "bank call" }, waits: "waiting", inside: "holds lock" };
         host.replaceChildren(
             h("div", { class: "tools", role: "toolbar", "aria-label": "Time" }, this.pause,
                 h("button", { "aria-label": "Previous step", title: "Previous step (←)", onclick: () => this.step(-1) }, "‹"),

@@ -80,6 +80,7 @@ export class Run extends History {
     add(line) {
         if (line.event === undefined) {
             this.isLab = line.command?.split(" ")[0] === "lab";
+            this.snapshots = line.snapshots;
             return;
         }
         this.version++;

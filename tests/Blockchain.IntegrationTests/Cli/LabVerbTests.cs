@@ -77,6 +77,47 @@ public sealed class LabVerbTests : IDisposable
             .And.Contain("&quot;,7654321]").And.Contain("in the order in which they entered");
     }
 
+    [PythonFact]
+    public async Task A_node_that_passes_gets_a_page_with_its_debug_output_and_no_trace()
+    {
+        string node = Write("node.py", Correct.Replace("send = []", "send = []; print('saw', kind, file=sys.stderr)"));
+
+        RunResult result = await InProcess.RunAsync(
+            null, "lab", "--node", $"python3 \"{node}\"", "--seeds", "1..10", "--html", PathOf("run.html"),
+            "--trace", PathOf("run.jsonl"));
+
+        result.ExitCode.Should().Be(0, result.ToString());
+        File.ReadAllText(PathOf("run.html")).Should().ContainAll("Passed: exclusion", "saw want", "\"violation\":null");
+        File.Exists(PathOf("run.jsonl")).Should().BeFalse();
+    }
+
+    [PythonFact]
+    public async Task A_class_is_graded_on_snapshots_only_if_their_levels_are_named()
+    {
+        string designs =
+            File.ReadAllText(Repository.PathOf("tests", "Blockchain.Tests", "Lab", "corpus", "snapshots.py"));
+        foreach ((string student, string design) in new[] { ("ann", "ChandyLamport"), ("bob", "NoCredit") })
+        {
+            Write($"class/{student}/node.py", $"""
+                {designs}
+                import json, sys
+                for event in map(json.loads, sys.stdin):
+                    node = {design}(event) if event["type"] == "init" else node
+                    print(json.dumps(node.step(event)))
+                """);
+        }
+
+        string[] grade = ["lab", "grade", PathOf("class"), "--seeds", "1..20", "--clients", "2", "--csv"];
+        await InProcess.RunAsync(
+            null, [.. grade, PathOf("new.csv"), "--level", "snapshot,overlap", "--reports", PathOf("feedback")]);
+        await InProcess.RunAsync(null, [.. grade, PathOf("all.csv"), "--level", "all"]);
+
+        File.ReadAllText(PathOf("new.csv")).Should()
+            .ContainAll("submission,snapshot,overlap,total,possible", "ann,50,50,100,100", "bob,50,0,50,100");
+        File.ReadAllText(PathOf("feedback/bob/failure.html")).Should().Contain("\"crossing\":");
+        File.ReadAllText(PathOf("all.csv")).Should().Contain("submission,exclusion,ledger,crash,reorder,loss,total");
+    }
+
     [Fact]
     public async Task A_language_without_a_template_is_pointed_to_the_options_that_take_it()
     {

@@ -14,7 +14,7 @@ internal static class Corpus
     public static string Command(string node) => $"python3 -B \"{PathOf("node.py")}\" {node}";
 
     public static Level LevelOf(string name, string checks = "all") =>
-        Level.All.Single(level => level.Name == name) with { Checks = CheckNames.Parse(checks) };
+        Level.Known.Single(level => level.Name == name) with { Checks = CheckNames.Parse(checks) };
 
     public static Verdict Grade(string node, Level level, GradingOptions options) =>
         new Grader(options, null, CancellationToken.None).Grade(Command(node), level);

@@ -7,12 +7,13 @@ namespace Blockchain.Tests.Lab;
 public sealed class CorpusTests
 {
     private const int MaxSteps = 30;
+    private const int MaxLongSteps = 200;
 
     public static IEnumerable<object[]> Rows(bool isGate) =>
-        Corpus.Rows.Where(row => !isGate || row[4] == "gate").Select(row => row[..4].ToArray<object>());
+        Corpus.Rows.Where(row => !isGate || row[4].StartsWith("gate", StringComparison.Ordinal)).Select(row => row[..4].ToArray<object>());
 
     [Fact]
-    public void Every_level_has_several_correct_and_wrong_nodes() => Level.All.Should().AllSatisfy(level =>
+    public void Every_level_has_several_correct_and_wrong_nodes() => Level.Known.Should().AllSatisfy(level =>
         Corpus.Rows.Where(row => row[2] == level.Name).CountBy(row => row[3] == "passed")
             .Should().HaveCount(2).And.OnlyContain(rows => rows.Value >= 3));
 
@@ -43,7 +44,8 @@ public sealed class CorpusTests
 
         if (verdict.Replay is { } saved)
         {
-            verdict.Steps.Should().BeLessThanOrEqualTo(MaxSteps, "{0}", text);
+            bool isLong = Corpus.Rows.Any(row => row[0] == node && row[4].EndsWith("long", StringComparison.Ordinal));
+            verdict.Steps.Should().BeLessThanOrEqualTo(isLong ? MaxLongSteps : MaxSteps, "{0}", text);
             verdict.Schedule!.Count.Should().BeLessThanOrEqualTo(3, "{0}", text);
             Corpus.Replay(node, saved.AddToHeader("{}")).Summary.Should().Be(verdict.Summary);
         }

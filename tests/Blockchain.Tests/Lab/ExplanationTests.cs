@@ -1,4 +1,5 @@
 using Blockchain.Lab.Exams;
+using Blockchain.Lab.Pictures;
 using Blockchain.Lab.Programs;
 using Blockchain.Lab.Schedules;
 
@@ -19,6 +20,65 @@ public sealed class ExplanationTests
     [InlineData("lamport go-back-n", "reorder", "all", "discards early messages, buffer them", "Every copy")]
     public void A_hint_fits_the_mistake(string node, string level, string checks, string right, string wrong) =>
         Corpus.Grade(node, Corpus.LevelOf(level, checks), FewSeeds).Cause.Should().Contain(right).And.NotContain(wrong);
+
+    [ProgramTheory("python3")]
+    [InlineData("unique-ids", "exclusion", "is not deterministic", "reset")]
+    [InlineData("skips-clocks", "exclusion", "is not deterministic", "reset")]
+    [InlineData("keeps-clock", "exclusion", "does not reset its state", "deterministic")]
+    [InlineData("keeps-waiting", "exclusion", "does not reset its state", "deterministic")]
+    [InlineData("keeps-chain", "ledger", "does not reset its state", "differs")]
+    public void Chance_and_leftover_state_are_told_apart(string fault, string level, string right, string wrong)
+    {
+        Verdict verdict = Corpus.Grade($"lamport plain {fault}", Corpus.LevelOf(level), FewSeeds);
+
+        verdict.Summary.Should().Contain(right);
+        Grades.Text(verdict, isExplained: true).Should().NotContain(wrong);
+    }
+
+    [ProgramFact("python3")]
+    public void A_traceback_points_to_the_release_that_came_out_of_turn()
+    {
+        Verdict verdict = Corpus.Grade("lamport plain pops-head", Corpus.LevelOf("crash"), FewSeeds);
+
+        int step = int.Parse(verdict.FaultDetails!.Split("The mistake may be in step ")[1].Split(':')[0]);
+        step.Should().BeLessThan(verdict.Steps);
+        verdict.Schedule!.Steps[step - 1].What.Should().StartWith("receives release");
+    }
+
+    [Theory]
+    [InlineData("[1,3,2]", "Transfer 2, 2, must come before 3.")]
+    [InlineData("[1,3]", "Transfer 2, 2, is missing.")]
+    [InlineData("[1,2]", "Transfer 3, 3, is missing.")]
+    [InlineData("[1,2,3,3]", "Transfer 4, 3, is one too many.")]
+    [InlineData("[1,null,3]", "Transfer 2, 2, is listed as null.")]
+    [InlineData("7", "    the bank   [1,2,3]\n    client 1   7")]
+    public void The_first_differing_transfer_is_named(string chain, string start) =>
+        ChainDifference.Describe(1, [1, 2, 3], chain).Should().StartWith(start);
+
+    [Theory]
+    [InlineData("3.0", "3")]
+    [InlineData("30e-1", "3")]
+    [InlineData("3.5", "3.5")]
+    [InlineData("1e99", "1e99")]
+    [InlineData("\"3\"", "\"3\"")]
+    public void A_chain_is_read_by_value(string number, string read) =>
+        Answer.Read($$"""{"chain":[[{{number}}]]}""", "{}", me: 1, count: 2).Chain.Should().Be($"[[{read}]]");
+
+    [ProgramFact("python3")]
+    public void A_long_schedule_is_drawn_with_its_ending_and_without_bare_acknowledgments()
+    {
+        using Nodes nodes = new(() => ExamTests.Start(Corpus.Command("lamport selective")));
+        Trial trial = new Search(nodes, Corpus.LevelOf("exclusion"), CancellationToken.None).RunLong(1, 2);
+
+        string[] lines = Diagram.Of(trial).Split('\n');
+
+        trial.Network.All.Count(sent => sent is { From: 1, Message.Clock: not null }).Should().BeGreaterThan(24);
+        string[] numbered = [.. lines.Where(line => line.TrimStart() is [>= '1' and <= '9', ..])];
+        numbered.Should().HaveCount(60).And.Contain(line => line.StartsWith("     1 "));
+        numbered[^1].TrimStart().Should().StartWith($"{trial.Steps.Count} ");
+        numbered[..^1].Should().NotContain(line => line.Contains("receives ack"));
+        lines.Should().ContainSingle(line => line.Contains("are left out"));
+    }
 
     [ProgramFact("python3")]
     public void A_timeout_is_one_step_with_its_exact_length()

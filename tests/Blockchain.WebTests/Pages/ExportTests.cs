@@ -67,6 +67,33 @@ public sealed class ExportTests(Chromium browser) : IDisposable
     }
 
     [BrowserFact]
+    public async Task A_snapshot_shows_its_cut_and_only_the_money_that_crosses_it()
+    {
+        TracedMessage money = new("$3", 1, 2, Request) { Epoch = 1, Seq = 1 };
+        TracedMessage marker = money with { Name = "MARKER 1", Seq = 2 };
+        string[] trace =
+        [
+            """{"command":"lab","snapshots":[{"id":1,"crossing":[{"p":1,"t":100}],"""
+                + """ "records":[{"p":1,"t":100},{"p":2,"t":200}]}]}""",
+            .. new TraceEvent[]
+            {
+                new ClientStep(100, 1, null, [money, marker], []), new ClientStep(200, 2, null, [], []),
+                new ClientStep(300, 2, money, [], []), new ClientStep(400, 2, marker, [], []),
+                new TraceEvent.Verdict(500, null),
+            }.Select(TraceJson.Write),
+        ];
+        await File.WriteAllTextAsync(PathOf("lab.html"), StandalonePage.OfTrace("Snapshot", trace));
+
+        await using Tab tab = await browser.OpenAsync(new Uri(PathOf("lab.html")));
+
+        await Microsoft.Playwright.Assertions.Expect(tab.Page.Locator("g.snapshot")).ToHaveTextAsync("cut 1");
+        (await tab.Page.Locator(".message.cause").AllTextContentsAsync()).Should().Equal("$3");
+        (await tab.Page.Locator(".message.lit").CountAsync()).Should().Be(2);
+        (await tab.Page.Locator("#player").InnerTextAsync()).Should().NotContainAny("lock", "critical section");
+        tab.Complaints.Should().BeEmpty();
+    }
+
+    [BrowserFact]
     public async Task The_lesson_site_plays_both_networks_from_files_under_one_megabyte()
     {
         await using Tab tab = await browser.OpenAsync(

@@ -1,6 +1,7 @@
 """Usage: python3 -B node.py LOCK TRANSPORT [FAULT]
+       python3 -B node.py SNAPSHOT
 
-Each argument names a class in locks.py, transports.py or faults.py: go-back-n is GoBackN.
+Each argument names a class in locks.py, transports.py, faults.py or snapshots.py: go-back-n is GoBackN.
 A fault may take a number, as in gives-up=5. verdicts.txt lists what the lab must say about each node.
 """
 import json
@@ -8,6 +9,7 @@ import sys
 
 import faults
 import locks
+import snapshots
 import transports
 
 
@@ -27,14 +29,22 @@ def compose(lock_name, transport_name, fault_name=None):
     return lock, type(name, (fault, transport), settings)
 
 
+def factory(names):
+    """Returns a function that makes a node from an init event."""
+    if len(names) == 1:
+        return find(snapshots, names[0])
+    lock, transport = compose(*names)
+    return lambda init: transport(lock(init["me"], init["all"]))
+
+
 def main():
-    if len(sys.argv) not in (3, 4):
+    if len(sys.argv) not in (2, 3, 4):
         sys.exit(__doc__)
-    lock, transport = compose(*sys.argv[1:])
+    create = factory(sys.argv[1:])
     for line in sys.stdin:
         event = json.loads(line)
         if event["type"] == "init":
-            node = transport(lock(event["me"], event["all"]))
+            node = create(event)
         print(json.dumps(node.step(event)), flush=True)
 
 
