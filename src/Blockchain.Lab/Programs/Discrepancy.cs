@@ -8,50 +8,57 @@ internal static class Discrepancy
     // Enough for a rare random choice to show.
     private const int Inputs = 2_000;
 
-    // Longer than the coarsest clock that a node is likely to read.
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+    private const string ResetAdvice =
+        "One process runs many schedules. On init, reset every variable, including global, static and class variables.";
 
-    /// <summary>Gives two new processes the same inputs. If they agree, earlier schedules made the difference.
-    /// </summary>
+    private const string ChanceAdvice = "Do not use random numbers, UUIDs, the time or threads: number your messages "
+        + "with a counter. Sort sets and maps before iterating, because their order can vary between runs.";
+
+    /// <summary>Lets two new processes repeat the same schedules. Chance makes the processes differ, and state that is
+    /// left over makes the repetitions differ.</summary>
     /// <param name="life">The first of the two responses.</param>
     /// <param name="line">The second.</param>
-    public static ProgramFaultException Explain(Life life, string line, Func<INode> start)
+    /// <param name="earlier">Another schedule of the same client, which may have left state behind.</param>
+    public static ProgramFaultException Explain(Life life, string line, Life? earlier, Func<INode> start)
     {
-        List<string> first = Transcript(life.Way(), start);
-        Thread.Sleep(Pause);
-        bool isDeterministic = first.SequenceEqual(Transcript(life.Way(), start));
+        Life[] way = [.. life.Way(), .. earlier?.Way() ?? []];
+        List<string?> rounds = Repeat(way, start);
+        (string cause, string advice) =
+            !rounds.SequenceEqual(Repeat(way, start))
+                ? ("is not deterministic: the same inputs gave different responses", ChanceAdvice)
+            : rounds.Distinct().Count() > 1 || rounds.Contains(null)
+                ? ("does not reset its state on init: its responses depend on earlier schedules", ResetAdvice)
+            : ("is not deterministic, or does not reset its state on init", $"{ChanceAdvice}\n{ResetAdvice}");
         string evidence = life.Answer.Fault is { } fault
-            ? $"In the search, {fault}\nA new process responded to the same inputs with\n    {Characters.Plain(line)}\n"
+            ? $"In the search, {fault}\nA new process responded to the same inputs with"
             : $"To\n    {life.Input}\nit first responded\n    {Characters.Plain(life.Answer.Line)}\n"
-                + $"and then, after the same inputs since init,\n    {Characters.Plain(line)}\n";
-        string text = isDeterministic
-            ? $"client {life.Client} does not reset its state on init: its responses depend on earlier schedules.\n"
-                + $"{evidence}One process runs many schedules. On init, reset every variable, including global, "
-                + "static and class variables."
-            : $"client {life.Client} is not deterministic: the same inputs gave different responses.\n"
-                + $"{evidence}Do not use random numbers, UUIDs, the time or threads: number your messages with a "
-                + "counter. Sort sets and maps before iterating, because their order can vary between runs.";
-        return new ProgramFaultException(text) { IsWhole = true };
+                + "and then, after the same inputs since init,";
+        return new ProgramFaultException(
+            $"client {life.Client} {cause}.\n{evidence}\n    {Characters.Plain(line)}\n{advice}")
+        {
+            IsWhole = true,
+        };
     }
 
-    private static List<string> Transcript(IReadOnlyList<Life> way, Func<INode> start)
+    /// <returns>The responses of each repetition, and null for one in which the program failed.</returns>
+    private static List<string?> Repeat(Life[] way, Func<INode> start)
     {
-        List<string> meanings = [];
+        List<string?> rounds = [];
         using INode node = start();
         try
         {
-            while (meanings.Count < Inputs)
+            while (rounds.Count < Math.Max(2, Inputs / way.Length))
             {
-                meanings.AddRange(way.Zip(
+                rounds.Add(string.Join('\n', way.Zip(
                     node.Ask([.. way.Select(one => one.Input)]),
-                    (one, line) => Answer.Read(line, one.Input, one.Client, one.Count).Meaning));
+                    (one, line) => Answer.Read(line, one.Input, one.Client, one.Count).Meaning)));
             }
         }
         catch (ProgramFaultException)
         {
-            // State that is left over may crash it. The transcripts then end at the same place.
+            rounds.Add(null);
         }
 
-        return meanings;
+        return rounds;
     }
 }

@@ -114,7 +114,7 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
             return;
         }
 
-        throw Discrepancy.Explain(life, line, () => Adopt(start()));
+        throw Differs(life, line);
     }
 
     /// <returns>The state after the first of these inputs, which leads on to the others.</returns>
@@ -197,6 +197,9 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
         IsWhole = true,
     };
 
+    private ProgramFaultException Differs(Life life, string line) =>
+        Discrepancy.Explain(life, line, _running.GetValueOrDefault(life.Client).At, () => Adopt(start()));
+
     private void Compare(IEnumerable<Life> way, IEnumerable<string> lines, INode node)
     {
         foreach ((Life one, string line) in way.Zip(lines))
@@ -211,7 +214,7 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
                     throw TwoResponses();
                 }
 
-                throw Discrepancy.Explain(one, line, () => Adopt(start()));
+                throw Differs(one, line);
             }
         }
     }

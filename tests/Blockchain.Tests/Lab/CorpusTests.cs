@@ -10,7 +10,8 @@ public sealed class CorpusTests
     private const int MaxLongSteps = 200;
 
     public static IEnumerable<object[]> Rows(bool isGate) =>
-        Corpus.Rows.Where(row => !isGate || row[4].StartsWith("gate", StringComparison.Ordinal)).Select(row => row[..4].ToArray<object>());
+        Corpus.Rows.Where(row => !isGate || row[4].StartsWith("gate", StringComparison.Ordinal))
+            .Select(row => row[..4].ToArray<object>());
 
     [Fact]
     public void Every_level_has_several_correct_and_wrong_nodes() => Level.Known.Should().AllSatisfy(level =>

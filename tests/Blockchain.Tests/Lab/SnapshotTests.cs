@@ -4,6 +4,7 @@ using Blockchain.Lab.Exams;
 using Blockchain.Lab.Programs;
 using Blockchain.Lab.Schedules;
 using Blockchain.Simulator.Worlds;
+using Graph = Blockchain.Lab.Schedules.Links;
 
 namespace Blockchain.Tests.Lab;
 
@@ -95,7 +96,7 @@ public sealed class SnapshotTests
 
     [Fact]
     public void Random_links_give_every_connected_graph_of_three_clients_and_no_other() =>
-        Enumerable.Range(1, 1_000).Select(seed => $"{Links.Random(new Prng((ulong)seed), 3)}").Distinct()
+        Enumerable.Range(1, 1_000).Select(seed => $"{Graph.Random(new Prng((ulong)seed), 3)}").Distinct()
             .Should().HaveCount(18, "that many of the 64 directed graphs are strongly connected");
 
     [Theory]
