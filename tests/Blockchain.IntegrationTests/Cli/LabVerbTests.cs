@@ -83,11 +83,11 @@ public sealed class LabVerbTests : IDisposable
         string node = Write("node.py", Correct.Replace("send = []", "send = []; print('saw', kind, file=sys.stderr)"));
 
         RunResult result = await InProcess.RunAsync(
-            null, "lab", "--node", $"python3 \"{node}\"", "--seeds", "1..10", "--html", PathOf("run.html"),
-            "--trace", PathOf("run.jsonl"));
+            null, "lab", "--node", $"python3 \"{node}\"", "--level", "crash", "--clients", "2", "--seeds", "1..10",
+            "--html", PathOf("run.html"), "--trace", PathOf("run.jsonl"));
 
         result.ExitCode.Should().Be(0, result.ToString());
-        File.ReadAllText(PathOf("run.html")).Should().ContainAll("Passed: exclusion", "saw want", "\"violation\":null");
+        File.ReadAllText(PathOf("run.html")).Should().ContainAll("Passed: crash", "saw want", "\"violation\":null");
         File.Exists(PathOf("run.jsonl")).Should().BeFalse();
     }
 
