@@ -6,8 +6,8 @@ internal sealed class Shrinker
     // Counts replayed inputs and not time, so that every machine gives the same counterexample.
     private const int MaxInputs = 3_000_000;
 
-    // Ticks reach a node in batches, but any other input may cost a round trip.
-    private const int MaxSteps = 300_000;
+    // A mistake that needs many entries stays long, and each step of each attempt may cost a round trip.
+    private const int MaxLongSteps = 300_000;
     private const int SeedsPerSmallerGroup = 200;
 
     // The cause of a message whose sending step was removed.
@@ -18,7 +18,7 @@ internal sealed class Shrinker
     private Trial _best;
     private Event[] _events;
     private long _inputs;
-    private long _steps;
+    private long _longSteps;
 
     private Shrinker(Search search, Trial found, Rule rule) =>
         (_search, _rule, _best, _events) = (search, rule, found, EventsOf(found));
@@ -163,7 +163,7 @@ internal sealed class Shrinker
     /// <summary>Replays the events that are still possible, and keeps the result if it is better.</summary>
     private bool Try(IEnumerable<Event> events, int? clients = null, Links? links = null)
     {
-        if (_inputs > MaxInputs || _steps > MaxSteps)
+        if (_inputs > MaxInputs || _longSteps > MaxLongSteps)
         {
             return false;
         }
@@ -184,7 +184,7 @@ internal sealed class Shrinker
 
         trial.Settle();
         _inputs += trial.Steps.Sum(step => step.Lives.Count);
-        _steps += trial.IsEndless ? 0 : trial.Steps.Count;
+        _longSteps += !trial.IsEndless && _best.Turns.Max() > Search.MostTurns ? trial.Steps.Count : 0;
         if (!Shows(trial, _rule) || Size(trial).CompareTo(Size(_best)) >= 0)
         {
             return false;

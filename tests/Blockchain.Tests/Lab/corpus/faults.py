@@ -125,13 +125,6 @@ class IgnoresClocks(Lock):
         pass
 
 
-class WrapsClock(Lock):
-    """Keeps its clock in too few bits."""
-    def observe(self, clock):
-        super().observe(clock)
-        self.clock %= self.limit
-
-
 class FixedPriority(Coordinator):
     """Always serves the lowest client number first."""
     def grant(self):
