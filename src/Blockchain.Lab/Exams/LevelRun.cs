@@ -139,7 +139,9 @@ internal sealed class LevelRun : IDisposable
     private void Exhaust()
     {
         _totals.Complete = true;
-        foreach (int[] turns in ExhaustedTurns.TakeWhile(_ => _failure is null))
+
+        // Markers that never stop make every one of these searches reach its limit.
+        foreach (int[] turns in ExhaustedTurns.TakeWhile(_ => _failure is null && _totals.Complete))
         {
             if (_search.Every(turns) is { } found)
             {
