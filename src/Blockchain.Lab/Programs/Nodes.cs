@@ -26,10 +26,11 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
     }
 
     /// <summary>A client that has just begun.</summary>
-    public Life Begin(int client, int count)
+    /// <param name="fields">Further fields of "init", each after a comma.</param>
+    public Life Begin(int client, int count, string? fields = null)
     {
         string all = string.Join(',', Enumerable.Range(1, count));
-        string input = $$"""{"type":"init","me":{{client}},"all":[{{all}}]}""";
+        string input = $$"""{"type":"init","me":{{client}},"all":[{{all}}]{{fields}}}""";
         return _births.TryGetValue(input, out Life? life)
             ? life
             : _births[input] = Ask(null, input, client, count);
@@ -71,7 +72,8 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
     {
         if (life.Answer.Fault is not null)
         {
-            return; // the program has ended there, and does so again
+            ConfirmExit(life);
+            return;
         }
 
         using INode node = Adopt(start());
@@ -91,6 +93,28 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
         }
 
         _running.Clear();
+    }
+
+    // State from an earlier schedule can crash a node in one that is harmless by itself.
+    private void ConfirmExit(Life life)
+    {
+        if (!life.Answer.Fault!.StartsWith("the program exited", StringComparison.Ordinal))
+        {
+            return;
+        }
+
+        using INode node = Adopt(start());
+        string line;
+        try
+        {
+            line = node.Ask([.. life.Way().Select(one => one.Input)])[^1];
+        }
+        catch (ProgramFaultException)
+        {
+            return;
+        }
+
+        throw Differs(life, line);
     }
 
     /// <returns>The state after the first of these inputs, which leads on to the others.</returns>
@@ -173,6 +197,9 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
         IsWhole = true,
     };
 
+    private ProgramFaultException Differs(Life life, string line) =>
+        Discrepancy.Explain(life, line, _running.GetValueOrDefault(life.Client).At, () => Adopt(start()));
+
     private void Compare(IEnumerable<Life> way, IEnumerable<string> lines, INode node)
     {
         foreach ((Life one, string line) in way.Zip(lines))
@@ -187,12 +214,7 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
                     throw TwoResponses();
                 }
 
-                throw new ProgramFaultException(
-                    $"client {one.Client} is not deterministic: the same inputs gave different responses.\nTo\n"
-                    + $"    {one.Input}\nit first responded\n    {one.Answer.Line}\nand then\n    {line}\n"
-                    + "Reset all state on init, and do not use time, threads or random numbers. Sort sets and "
-                    + "maps before iterating: their order can vary between runs.\n"
-                    + Answer.LookalikeHint) { IsWhole = true };
+                throw Differs(one, line);
             }
         }
     }

@@ -6,6 +6,12 @@ namespace Blockchain.Lab.Schedules;
 internal sealed class RandomSchedule
 {
     private const int MaxChoices = 400;
+    private const int MaxLongChoices = 1_200;
+    private const int MinLongTurns = 10;
+    private const int MostPayments = 6;
+
+    // Fewer than the messages of a link that a schedule can choose from, so that the others still arrive.
+    private const int HeldPerLink = 2;
 
     // Stalls cost more than the rest of a schedule. This is coprime with the interval of the larger groups.
     private const int StallInterval = 3;
@@ -14,6 +20,9 @@ internal sealed class RandomSchedule
     private readonly Prng _prng;
     private readonly int[] _linkWeights;
     private readonly int _wantWeight;
+
+    // The deliveries of messages that have arrived, and whose duplicates keep arriving until the schedule ends.
+    private readonly List<Choice> _held = [];
 
     private RandomSchedule(Trial trial, Prng prng)
     {
@@ -24,13 +33,19 @@ internal sealed class RandomSchedule
         _wantWeight = prng.PerMille(500) ? 12 : 2;
     }
 
+    private bool IsLong { get; init; }
+
+    // The client that makes nearly all requests until it has none left; 0 for none.
+    private int Busy { get; init; }
+
     private int Stride => _trial.Count + 1;
 
     /// <summary>Runs a seed to its end or to a broken rule.</summary>
     public static Trial Run(Search search, ulong seed, int clients)
     {
         Prng prng = new(seed);
-        Trial trial = search.Begin(Search.Each(clients, prng.Between(1, Search.MostTurns)));
+        int mostTurns = search.Level.Snapshots > 0 ? MostPayments : Search.MostTurns;
+        Trial trial = Begin(search, prng, clients, prng.Between(1, mostTurns));
         RandomSchedule schedule = new(trial, prng);
         bool hasStall = trial.Level.HasLoss && seed % StallInterval == 0;
         if (hasStall)
@@ -46,6 +61,22 @@ internal sealed class RandomSchedule
         return trial;
     }
 
+    /// <summary>Runs a seed's long schedule, which puts dozens of messages on each link.</summary>
+    public static Trial RunLong(Search search, ulong seed, int clients)
+    {
+        // With more entries, a request that chance keeps back could count as starving.
+        int mostTurns = Wait.OvertakesPerClient * clients / (clients - 1);
+        Prng prng = new(seed);
+        Trial trial = Begin(search, prng, clients, prng.Between(MinLongTurns, mostTurns));
+        int busy = !trial.Level.IsOrdered && prng.PerMille(600) ? prng.Between(1, clients) : 0;
+        new RandomSchedule(trial, prng) { IsLong = true, Busy = busy }.Advance(MaxLongChoices, awaitsTimers: true);
+        trial.Settle();
+        return trial;
+    }
+
+    private static Trial Begin(Search search, Prng prng, int clients, int turns) => search.Begin(
+        Search.Each(clients, turns), links: search.Level.IsDirected ? Links.Random(prng, clients) : null);
+
     /// <param name="awaitsTimers">Whether to go on when only a timer can make progress.</param>
     /// <param name="stall">A stall whose links are already down.</param>
     private void Advance(int choices, bool awaitsTimers, Stall? stall = null)
@@ -53,9 +84,12 @@ internal sealed class RandomSchedule
         for (int end = _trial.Choices.Count + choices; !_trial.IsOver && _trial.Choices.Count < end;)
         {
             List<Choice> possible = _trial.Possible().FindAll(IsUp);
-            if (possible.Count > 0)
+
+            // A new request might free a client that is stuck, and so hide the mistake.
+            bool isStuck = IsLong && _trial.IsAnyWaiting && possible.TrueForAll(one => one.Kind == EventKind.Want);
+            if (possible.Count > 0 && !isStuck)
             {
-                _trial.Apply(Pick(possible));
+                _trial.Apply(Hold(Pick(possible)));
                 Disturb(IsUp);
             }
             else if (!awaitsTimers || !_trial.IsAnyWaiting || !_trial.FireTimers())
@@ -64,12 +98,32 @@ internal sealed class RandomSchedule
             }
         }
 
-        bool IsUp(Choice choice) => choice.From == 0 || stall?.IsDown(choice.From, choice.Client) != true;
+        bool IsUp(Choice choice) => choice.From == 0
+            || (stall?.IsDown(choice.From, choice.Client) != true
+                && !_held.Contains(choice with { Kind = EventKind.Deliver }));
+    }
+
+    private Choice Hold(Choice choice)
+    {
+        if (!IsLong || !_trial.Level.HasLoss || choice.Kind != EventKind.Deliver || !_prng.PerMille(200)
+            || _held.Count(one => (one.From, one.Client) == (choice.From, choice.Client)) == HeldPerLink)
+        {
+            return choice;
+        }
+
+        _held.Add(choice);
+        return choice with { Kind = EventKind.Repeat };
     }
 
     private void Disturb(Func<Choice, bool> isUp)
     {
-        int chance = _trial.Level.HasLoss ? 150 : _trial.Level.HasCrashes ? 60 : 0;
+        if (_held.Count > 0 && _prng.PerMille(150))
+        {
+            _trial.Apply(_prng.Pick(_held) with { Kind = EventKind.Repeat });
+        }
+
+        // An early crash would leave a long schedule little to do.
+        int chance = _trial.Level.HasLoss ? 150 : !_trial.Level.HasCrashes ? 0 : IsLong ? 5 : 60;
         if (chance > 0 && _prng.PerMille(chance) && _trial.Mischief().Where(isUp).ToArray() is [_, ..] faults)
         {
             _trial.Apply(_prng.Pick(faults));
@@ -94,8 +148,12 @@ internal sealed class RandomSchedule
 
     private int Weight(Choice choice) => choice.Kind switch
     {
+        // A busy client's release and next request are in flight together, and no other traffic follows them.
+        EventKind.Want when Busy > 0 => choice.Client == Busy ? 400 : 1,
+        _ when Busy > 0 => 40,
         EventKind.Deliver => _linkWeights[(choice.From * Stride) + choice.Client],
-        EventKind.Want => _wantWeight,
+        EventKind.Want or EventKind.Pay => _wantWeight,
+        EventKind.Snapshot => IsLong ? 1 : 2,
         _ => 4,
     };
 }

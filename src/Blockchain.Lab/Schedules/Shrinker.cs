@@ -5,6 +5,9 @@ internal sealed class Shrinker
 {
     // Counts replayed inputs and not time, so that every machine gives the same counterexample.
     private const int MaxInputs = 3_000_000;
+
+    // A mistake that needs many entries stays long, and each step of each attempt may cost a round trip.
+    private const int MaxLongSteps = 300_000;
     private const int SeedsPerSmallerGroup = 200;
 
     // The cause of a message whose sending step was removed.
@@ -15,6 +18,7 @@ internal sealed class Shrinker
     private Trial _best;
     private Event[] _events;
     private long _inputs;
+    private long _longSteps;
 
     private Shrinker(Search search, Trial found, Rule rule) =>
         (_search, _rule, _best, _events) = (search, rule, found, EventsOf(found));
@@ -62,9 +66,14 @@ internal sealed class Shrinker
             IEnumerable<Event> others =
                 from one in _events
                 let choice = one.Choice
-                where choice.Client != gone && choice.From != gone
-                select one with { Choice = choice with { Client = Shift(choice.Client), From = Shift(choice.From) } };
-            Try(others, _best.Count - 1);
+                where choice.Client != gone && choice.From != gone && choice.To != gone
+                let shifted = choice with { Client = Shift(choice.Client), From = Shift(choice.From) }
+                select one with { Choice = shifted with { To = Shift(choice.To) } };
+            Links? links = _best.Branches?.Links.Without(gone);
+            if (links?.IsConnected != false)
+            {
+                Try(others, _best.Count - 1, links);
+            }
 
             int Shift(int id) => id > gone ? id - 1 : id;
         }
@@ -152,15 +161,16 @@ internal sealed class Shrinker
         [.. _events.Select(one => one.Index == index ? one with { Choice = choice } : one)];
 
     /// <summary>Replays the events that are still possible, and keeps the result if it is better.</summary>
-    private bool Try(IEnumerable<Event> events, int? clients = null)
+    private bool Try(IEnumerable<Event> events, int? clients = null, Links? links = null)
     {
-        if (_inputs > MaxInputs)
+        if (_inputs > MaxInputs || _longSteps > MaxLongSteps)
         {
             return false;
         }
 
         int maxSteps = _best.IsEndless ? int.MaxValue : _best.Steps.Count;
-        Trial trial = _search.Begin(Search.Unlimited(clients ?? _best.Count), (_rule, maxSteps));
+        Trial trial = _search.Begin(
+            Search.Unlimited(clients ?? _best.Count), (_rule, maxSteps), links ?? _best.Branches?.Links);
         Dictionary<int, int> positions = new() { [Choice.Start] = Choice.Start };
         foreach ((int index, Choice choice, string? text) in events.TakeWhile(_ => !trial.IsDone))
         {
@@ -174,6 +184,7 @@ internal sealed class Shrinker
 
         trial.Settle();
         _inputs += trial.Steps.Sum(step => step.Lives.Count);
+        _longSteps += !trial.IsEndless && _best.Turns.Max() > Search.MostTurns ? trial.Steps.Count : 0;
         if (!Shows(trial, _rule) || Size(trial).CompareTo(Size(_best)) >= 0)
         {
             return false;
