@@ -1,3 +1,4 @@
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Protocol;
 using Blockchain.Infrastructure.Text;
 using CsvHelper;
@@ -33,15 +34,12 @@ public static class Tables
             foreach ((int column, string heading) in headings.Index())
             {
                 string cell = row.ElementAtOrDefault(column) ?? string.Empty;
-                csv.WriteField(freeText.Contains(heading) ? AsText(cell) : cell);
+
+                // CsvHelper's own escaping would also turn negative amounts into text.
+                csv.WriteField(freeText.Contains(heading) ? Spreadsheet.AsText(Wording.Plain(cell)) : cell);
             }
 
             csv.EndRecord();
         }
     }
-
-    // CsvHelper's own escaping would also turn negative amounts into text. A spreadsheet that expects semicolons starts
-    // a new cell after each one, whatever the quotes say.
-    private static string AsText(string cell) => string.Join(';', Wording.Plain(cell).Split(';').Select(
-        part => part.TrimStart().TrimStart('"') is ['=' or '+' or '-' or '@', ..] ? $"'{part}" : part));
 }

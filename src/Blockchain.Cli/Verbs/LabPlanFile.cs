@@ -31,7 +31,7 @@ internal static partial class LabPlanFile
                 one.Name, one.Student, one.Id, one.MainFile, one.Given.Build ?? "", one.Given.Run ?? "", "",
                 FileKinds.Shorten(notes, MaxNoteBytes),
             ];
-            sheet.WriteRow([.. cells.Select(cell => NeedsGuard().IsMatch(cell) ? $"'{cell}" : cell)]);
+            sheet.WriteRow([.. cells.Select(Guard)]);
         }
     }
 
@@ -102,16 +102,18 @@ internal static partial class LabPlanFile
             : throw Fault(record, $"the download has no submission '{label}'. Restore that cell, or delete the row.");
     }
 
-    private static string Cell(ListHeader header, CsvRecord record, string column)
-    {
-        string cell = record[header.At(column)];
-        return cell is ['\'', .. var rest] && NeedsGuard().IsMatch(rest) ? rest : cell;
-    }
+    // Each part between semicolons is guarded here, so that the sheet's writer adds no apostrophe that would stay.
+    private static string Guard(string cell) =>
+        string.Join(';', cell.Split(';').Select(part => NeedsGuard().IsMatch(part) ? $"'{part}" : part));
+
+    private static string Cell(ListHeader header, CsvRecord record, string column) => string.Join(
+        ';', record[header.At(column)].Split(';')
+            .Select(part => part is ['\'', .. var rest] && NeedsGuard().IsMatch(rest) ? rest : part));
 
     private static InvalidDataException Fault(CsvRecord record, string text) => new($"line {record.Line}: {text}");
 
     // What a spreadsheet would evaluate or rewrite: a formula, or a number or date other than a short integer. The same
     // text after apostrophes is guarded too, so that removing one apostrophe always restores the original.
-    [GeneratedRegex(@"^['\s]*(?:[-=+@]|(?![1-9][0-9]{0,10}\z)[0-9][-0-9.,:/eE ]*\z)")]
+    [GeneratedRegex(@"^['""\s]*(?:[-=+@]|(?![1-9][0-9]{0,10}\z)[0-9][-0-9.,:/eE ]*\z)")]
     private static partial Regex NeedsGuard();
 }

@@ -1,3 +1,4 @@
+using Blockchain.Core.Bytes;
 using CsvHelper;
 
 namespace Blockchain.Lab.Exams;
@@ -5,10 +6,8 @@ namespace Blockchain.Lab.Exams;
 /// <summary>Writes CSV rows for a spreadsheet, and takes ownership of the writer.</summary>
 public sealed class SheetWriter(TextWriter writer) : IDisposable
 {
-    // Students control names and error text, which a spreadsheet must not evaluate.
     private readonly CsvWriter _csv = CsvWriter.Create(writer, new CsvWriterOptions
     {
-        Injection = CsvInjection.Escape,
         Quoting = CsvQuoting.WhenNeededOrWhitespace,
         ValidateFieldCount = false,
     });
@@ -16,7 +15,8 @@ public sealed class SheetWriter(TextWriter writer) : IDisposable
     /// <summary>Writes and flushes a row.</summary>
     public void WriteRow(string[] fields)
     {
-        Array.ForEach(fields, field => _csv.WriteField(field));
+        // Students control names and error text, which a spreadsheet must not evaluate.
+        Array.ForEach(fields, field => _csv.WriteField(Spreadsheet.AsText(field)));
         _csv.EndRecord();
         _csv.Flush();
     }

@@ -47,7 +47,7 @@ public sealed class LabPlanTests : IDisposable
         string[] files =
         [
             "=A1, Jo/-a.py", "'=A1/node.py", "007/lab/b.py", "@李.py", " cy/a.py", "two_1_5_a.py", "two_1_6_b.py",
-            "one_2_7_a.py",
+            "one_2_7_a.py", "di;=1;'=2; -3;4.5/node.py",
         ];
         Array.ForEach(files, file => Write($"class/{file}", $"input() # {file}"));
         foreach (string[] commands in (string[][])[[], ["--node", "python3 \"my node.py\""]])
@@ -59,7 +59,7 @@ public sealed class LabPlanTests : IDisposable
             read.Lines.Should().Equal(written.Lines[..^1], read.ToString());
             File.ReadAllText(Plan).Should().ContainAll(
                 "\n\"'=A1, Jo\",\"'=A1, Jo\",", "\n''=A1,''=A1,", "\n'007,'007,", "\n'@李.py,'@李,,'@李.py,,,,",
-                "\ntwo_1,two,1,,");
+                "\ntwo_1,two,1,,", "di;'=1;''=2;' -3;'4.5");
         }
     }
 
