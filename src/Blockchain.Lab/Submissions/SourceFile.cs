@@ -93,8 +93,12 @@ internal sealed partial class SourceFile(string path, Starter starter, ArchiveEn
     public static SourceFile[] AllIn(string folder) =>
         [.. FileKinds.OwnFiles(folder).Select(file => Of(file)).OfType<SourceFile>()];
 
-    /// <summary>Whether it equals a file of its template, apart from line endings.</summary>
-    public bool IsUntouched(string name) => Text.ReplaceLineEndings("\n") == starter.Template(name);
+    /// <summary>Whether it equals a file of its template, apart from line endings. The Python template that students
+    /// got up to 0.11.0 counts too, or it would be graded in place of their work.</summary>
+    public bool IsUntouched(string name) => starter.Template(name) == Text.ReplaceLineEndings("\n").Replace(
+        "print(json.dumps(step(json.loads(line))), flush=True)",
+        "sys.stdout.write(json.dumps(step(json.loads(line))) + \"\\n\")\n    sys.stdout.flush()",
+        StringComparison.Ordinal);
 
     /// <summary>Whether another file is known to be identical.</summary>
     public bool HasSameContent(SourceFile other) =>

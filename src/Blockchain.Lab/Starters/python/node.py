@@ -12,4 +12,5 @@ def step(event):
 
 
 for line in sys.stdin:
-    print(json.dumps(step(json.loads(line))), flush=True)
+    sys.stdout.write(json.dumps(step(json.loads(line))) + "\n")
+    sys.stdout.flush()
