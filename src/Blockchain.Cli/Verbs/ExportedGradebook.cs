@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using System.Text.RegularExpressions;
 using Blockchain.Bookkeeping.Lists;
 using Blockchain.Infrastructure.Http;
@@ -12,6 +11,12 @@ internal sealed partial class ExportedGradebook
 {
     private const string GuessNote = "That column is the only one with points: check that it is the lab's. "
         + "Its earlier grades are replaced only if --grade-column names it.";
+
+    private const string CanvasAdvice = "Use --plan to correct a submission's ID or to skip it.";
+
+    private const string MoodleAdvice = "Moodle numbers each assignment's participants anew, so export this "
+        + "assignment's worksheet, with its Group column if it has teams. If this is that worksheet, use --plan to "
+        + "give a submission its student's name and ID as they are there, or to skip it.";
 
     private static readonly ListLayout Layout = new(
         ["id"], ["maximum grade"],
@@ -28,7 +33,6 @@ internal sealed partial class ExportedGradebook
 
     private readonly Dictionary<CsvRecord, string> _submissionOf = [];
     private readonly Dictionary<CsvRecord, string> _grades = [];
-    private readonly List<string> _warnings = [];
     private readonly ListHeader _header;
     private readonly CsvRecord[] _records;
     private readonly CsvRecord? _canvasPoints;
@@ -59,7 +63,7 @@ internal sealed partial class ExportedGradebook
             _canvasPoints is null ? MoodleTeams.Find(_header, _column, [.. Students], submissions) : null;
         ILookup<string, CsvRecord> rows = Students.ToLookup(IdOf);
         string[] faults = [.. submissions.Select(one => Assign(one, [.. rows[one.Id]], teams)).OfType<string>()];
-        string advice = teams is null ? "Use --plan to correct a submission's ID or to skip it." : MoodleTeams.Advice;
+        string advice = teams is not null ? MoodleTeams.Advice : _canvasPoints is null ? MoodleAdvice : CanvasAdvice;
         Require(faults is [], $"{string.Join("; ", faults)}. {advice}");
     }
 
@@ -73,7 +77,7 @@ internal sealed partial class ExportedGradebook
                 + $"(line {each.Key.Line})."))
         .Concat(Students.Except(_submissionOf.Keys)
             .Select(row => $"Line {row.Line} ({row[0]}, {row[1]}) has no submission, and stays as it is."))
-        .Concat(_isColumnGuessed ? [GuessNote] : []).Concat(_warnings);
+        .Concat(_isColumnGuessed ? [GuessNote] : []);
 
     public void Add(Submission submission, int points)
     {
@@ -89,7 +93,8 @@ internal sealed partial class ExportedGradebook
     /// <returns>The number of submissions whose grade is in the file.</returns>
     public int Write(string path)
     {
-        File.WriteAllText(path, string.Concat(_records.Select(Filled)), Encoding.UTF8);
+        using StreamWriter file = LabGradeFile.Create(path);
+        file.Write(string.Concat(_records.Select(Filled)));
         return _grades.Keys.DistinctBy(row => _submissionOf[row]).Count();
     }
 
@@ -153,10 +158,12 @@ internal sealed partial class ExportedGradebook
             return one.Id == "" ? $"{one.Name} has no ID" : $"ID {one.Id} of {one.Name} is in {places}";
         }
 
-        if (_canvasPoints is null && teams is null && !one.IsIdCorrected && !MoodleTeams.IsNamedAfter(one, only))
+        // A member's copy of a team's work is named GROUP-NAME, and a translated Group column may be unknown.
+        if (_canvasPoints is null && teams is null && !one.IsIdCorrected
+            && !only.Cells.Select(group => $"{group}-").Prepend("").Any(it => MoodleTeams.IsNamedAfter(one, only, it)))
         {
-            _warnings.Add($"warning: by its number, {one.Name} goes to line {only.Line} ({only[0]}, {only[1]}), which "
-                + "has another name. If it is a team's, the Group column must have its name.");
+            return $"by its number, {one.Name} would go to line {only.Line} ({only[0]}, {only[1]}), which has another "
+                + "name";
         }
 
         return Claim(one, only);

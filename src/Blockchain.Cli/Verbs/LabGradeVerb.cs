@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.CommandLine;
-using System.Text;
 using Blockchain.Bookkeeping.Lists;
 using Blockchain.Core.Bytes;
 using Blockchain.Hosting.Commands;
@@ -32,7 +31,8 @@ internal static class LabGradeVerb
         "--build", "The build command to run first in each student's folder.", "COMMAND", null, Texts.Text);
 
     private static readonly Setting<string> Csv = new(
-        "--csv", "Write points and totals to this file.", "FILE", "grades.csv", Texts.Path);
+        "--csv", "Write points and totals to this file. An earlier one is kept under a numbered name.", "FILE",
+        "grades.csv", Texts.Path);
 
     private static readonly Setting<string> Reports = new(
         "--reports", "Write feedback for each student to this folder, without seeds.", "DIR", null, Texts.Path);
@@ -57,6 +57,11 @@ internal static class LabGradeVerb
     private static readonly Setting<string> Column = new(
         "--grade-column", "The column of --gradebook to fill in.", "HEADING", null, Texts.Text);
 
+    private static readonly Option<bool> AcceptTimeouts = new("--accept-timeouts")
+    {
+        Description = "Give 0 points for a level or build that times out or is killed twice, instead of no grade.",
+    };
+
     /// <summary>Creates the command.</summary>
     public static Command Create() => Verb.Create(
         "lab grade",
@@ -67,7 +72,7 @@ internal static class LabGradeVerb
             + "blockchain lab grade submissions.zip --seeds 70001..71000 --reports feedback",
         [
             Download, Node.Option, Build.Option, .. Search.Symbols, Csv.Option, Reports.Option, DryRun,
-            WritePlan.Option, Plan.Option, Export.Option, Column.Option,
+            WritePlan.Option, Plan.Option, Export.Option, Column.Option, AcceptTimeouts,
         ],
         context => Task.FromResult(Run(context)));
 
@@ -79,7 +84,7 @@ internal static class LabGradeVerb
         string csv = LabSettings.ReadOutput(settings, Csv)!;
         (string? node, string? build) = (settings.Read(Node), settings.Read(Build));
         string? reports = settings.Read(Reports);
-        bool isDryRun = settings.Read(DryRun);
+        (bool isDryRun, bool acceptsTimeouts) = (settings.Read(DryRun), settings.Read(AcceptTimeouts));
         (string? plan, string? newPlan) = ReadPlanPaths(settings, isDryRun);
         (string? export, string? column) = (settings.Read(Export), settings.Read(Column));
         if (column is not null && export is null)
@@ -104,15 +109,16 @@ internal static class LabGradeVerb
         }
 
         ExportedGradebook? sheet = export is null ? null : ReadExport(export, column, all, levels);
-        if (!isDryRun && (obstacles is null || all.Any(WouldRun)))
+        if (!isDryRun && all.Any(one => one.Obstacle is null))
         {
             if (obstacles is not null)
             {
                 LabSettings.Report($"{obstacles} Grading the others.");
             }
 
-            Grader grader = new(options, LabSettings.Report, context.Stopping);
-            Grade(download, grader, levels, csv, reports, sheet, context.Stopping);
+            using ClassGrader grader = new(
+                new Grader(options, LabSettings.Report, context.Stopping), acceptsTimeouts, LabSettings.Report);
+            obstacles = Obstacles(Grade(download, grader, levels, csv, reports, sheet, context.Stopping));
         }
 
         return obstacles is null ? ExitCode.Done : throw new CliException(ExitCode.Failed, obstacles);
@@ -203,7 +209,7 @@ internal static class LabGradeVerb
         string[] reasons = [.. all.Select(one => one.Obstacle).OfType<string>()];
         return reasons.Length == 0
             ? null
-            : $"{reasons.Length} of {all.Length} submissions cannot be graded on this machine: "
+            : $"{reasons.Length} of {all.Length} submissions cannot be graded: "
                 + $"{string.Join("; ", reasons.Distinct())}.";
     }
 
@@ -247,31 +253,31 @@ internal static class LabGradeVerb
         Console.Out.WriteLine($"\n{all.Count(WouldRun)} of {all.Length} submissions would run. Nothing was graded.");
     }
 
-    private static void Grade(
-        ClassDownload download, Grader grader, Level[] levels, string csv, string? reports, ExportedGradebook? sheet,
-        CancellationToken cancel)
+    /// <returns>The submissions, with the obstacles that grading met.</returns>
+    private static Submission[] Grade(
+        ClassDownload download, ClassGrader grader, Level[] levels, string csv, string? reports,
+        ExportedGradebook? sheet, CancellationToken cancel)
     {
         DirectoryInfo? feedback = reports is null ? null : Directory.CreateDirectory(reports);
-
-        // The byte order mark makes Excel read names as UTF-8.
-        using Gradebook gradebook = new(new StreamWriter(csv, append: false, Encoding.UTF8), levels);
+        using Gradebook gradebook = new(LabGradeFile.Create(csv), levels);
         TextTable table = new(["submission", .. levels.Select(level => $">{level.Name}"), ">total"]);
         List<string> details = [];
+        List<Submission> all = [];
         bool hasFailures = false;
         foreach ((Submission submission, IReadOnlyList<Verdict> verdicts) in Partitioner
             .Create(Enumerable.Range(0, download.Count), EnumerablePartitionerOptions.NoBuffering)
             .AsParallel().AsOrdered().WithCancellation(cancel).WithMergeOptions(ParallelMergeOptions.NotBuffered)
-            .Select(index => download.Use(index, one => GradeOne(WithTools(one)), cancel)))
+            .Select(index => download.Use(index, one => grader.Grade(WithTools(one), levels), cancel)))
         {
             details.Add(Details(submission, verdicts));
+            all.Add(submission);
+            gradebook.Add(submission, verdicts);
             if (submission.Obstacle is not null)
             {
-                gradebook.AddUngraded(submission);
-                table.Add([submission.Name, .. levels.Select(_ => "-"), "-"]);
+                table.Add([submission.Name, .. levels.Select(_ => "-"), "NOT GRADED"]);
                 continue;
             }
 
-            gradebook.Add(submission, verdicts);
             sheet?.Add(submission, verdicts.Sum(verdict => verdict.Score));
             table.Add([submission.Name, .. verdicts.Select(Cell), $"{verdicts.Sum(verdict => verdict.Score)}"]);
             hasFailures |= verdicts.Any(verdict => verdict.Broken is not null);
@@ -291,8 +297,7 @@ internal static class LabGradeVerb
             Console.Out.WriteLine($"Import {ImportPath(csv)}, with grades for {count} of {details.Count} submissions.");
         }
 
-        (Submission, IReadOnlyList<Verdict>) GradeOne(Submission one) =>
-            (one, one.Obstacle is null ? grader.Grade(one, levels) : []);
+        return [.. all];
     }
 
     private static void Print(TextTable table, IEnumerable<string> details, ClassDownload download)

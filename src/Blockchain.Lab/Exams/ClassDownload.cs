@@ -103,7 +103,9 @@ public sealed class ClassDownload : IDisposable
         Submission submission = new Submission(handIn.Label, folder).With(preparation.Run);
         return submission with
         {
-            Obstacle = preparation.Obstacle(submission.Folder) is { } obstacle ? Characters.Plain(obstacle) : null,
+            Obstacle = preparation.Obstacle(submission.Folder) is { } obstacle
+                ? Characters.Plain(obstacle)
+                : submission.Obstacle,
             RunsInPlace = !WorkFolder.IsWithin(submission.Folder, folder),
             Given = handIn.IsLooseScript ? TeacherCommands.None : commands,
             Student = handIn.Student,

@@ -1,3 +1,4 @@
+using Blockchain.Core.Bytes;
 using Blockchain.Lab.Schedules;
 
 namespace Blockchain.Lab.Exams;
@@ -19,33 +20,23 @@ public sealed class Gradebook : IDisposable
             ["submission", .. _levels.Select(level => level.Name), "total", "possible", "notes", "name", "id"]);
     }
 
-    /// <summary>Writes a row for a submission that is known only by name.</summary>
-    public void Add(string name, IReadOnlyList<Verdict> verdicts) => Add(new Submission(name, string.Empty), verdicts);
-
-    /// <summary>Writes and flushes a row, so that an interrupted run keeps its results. A row is one line.</summary>
-    public void Add(Submission submission, IReadOnlyList<Verdict> verdicts) => _csv.WriteRow(
-    [
-        submission.Name,
-        .. verdicts.Select(verdict => $"{verdict.Score}"),
-        $"{verdicts.Sum(verdict => verdict.Score)}",
-        $"{verdicts.Sum(verdict => verdict.Level.Points)}",
-        string.Join(' ', Reasons.Of(verdicts).SelectMany(reason => reason.Split('\n', StringSplitOptions.TrimEntries))
-            .Concat(Reasons.Unchecked(verdicts)).Concat(submission.NoteLines)),
-        submission.Student,
-        submission.Id,
-    ]);
-
-    /// <summary>Writes a row without points, which a spreadsheet or an import cannot take for a 0.</summary>
-    public void AddUngraded(Submission submission) => _csv.WriteRow(
-    [
-        submission.Name,
-        .. _levels.Select(_ => string.Empty),
-        string.Empty,
-        $"{_levels.Sum(level => level.Points)}",
-        string.Join(' ', submission.NoteLines.Prepend(Reasons.NotGraded(submission))),
-        submission.Student,
-        submission.Id,
-    ]);
+    /// <summary>Writes and flushes a row, so that an interrupted run keeps its results. A row is one line. One with an
+    /// obstacle has no points, so that a spreadsheet or an import cannot take it for a 0.</summary>
+    public void Add(Submission submission, IReadOnlyList<Verdict> verdicts)
+    {
+        IEnumerable<string> points = submission.Obstacle is null
+            ? verdicts.Select(verdict => $"{verdict.Score}").Append($"{verdicts.Sum(verdict => verdict.Score)}")
+            : Enumerable.Repeat(string.Empty, _levels.Length + 1);
+        IEnumerable<string> notes = Reasons.Of(verdicts)
+            .SelectMany(reason => reason.Split('\n', StringSplitOptions.TrimEntries))
+            .Prepend(Reasons.NotGraded(submission)).OfType<string>()
+            .Concat(Reasons.Unchecked(verdicts)).Concat(submission.NoteLines);
+        _csv.WriteRow(
+        [
+            submission.Name, .. points, $"{_levels.Sum(level => level.Points)}",
+            Characters.Plain(string.Join(' ', notes)), submission.Student, submission.Id,
+        ]);
+    }
 
     /// <inheritdoc/>
     public void Dispose() => _csv.Dispose();

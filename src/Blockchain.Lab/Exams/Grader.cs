@@ -10,49 +10,42 @@ public sealed class Grader(GradingOptions options, Action<string>? report, Cance
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>Grades a command at one level.</summary>
-    public Verdict Grade(string command, Level level) => Grade(command, directory: null, level, level.Name);
+    public Verdict Grade(string command, Level level) =>
+        Grade(command, directory: null, level, level.Name, onCutShort: null);
 
-    /// <summary>Builds a submission and grades it at each level. Its failures become verdicts.</summary>
-    public IReadOnlyList<Verdict> Grade(Submission submission, IReadOnlyList<Level> levels)
+    /// <summary>Grades a built submission at one level.</summary>
+    /// <returns>Also whether it failed after a timeout or a kill, of which the machine may be the cause.</returns>
+    internal (Verdict Verdict, bool IsCutShort) Grade(Submission submission, Level level)
     {
-        string? problem = submission.Problem ?? Build(submission);
-        return
-        [
-            .. levels.Select(level => problem is null
-                ? Grade(submission.Run, submission.Folder, level, $"{submission.Name}, {level.Name}")
-                : Verdict.OfProgramFault(level, problem)).Select(verdict => WithRelativePaths(verdict, submission)),
-        ];
+        bool isCutShort = false;
+        Verdict verdict = Grade(
+            submission.Run, submission.Folder, level, $"{submission.Name}, {level.Name}", () => isCutShort = true);
+        return (verdict, verdict.Broken == Rule.Timeout || (verdict.Broken is not null && isCutShort));
     }
 
-    // Tracebacks name the working directory, which is different in every run.
-    private static Verdict WithRelativePaths(Verdict verdict, Submission submission) =>
-        !Path.IsPathFullyQualified(submission.Folder) ? verdict : verdict with
-        {
-            Explanation = verdict.Explanation.Replace(
-                submission.Folder + Path.DirectorySeparatorChar, null, StringComparison.Ordinal),
-        };
-
-    private string? Build(Submission submission)
+    /// <summary>Runs a submission's build command.</summary>
+    /// <returns>Why it failed, if it did, and whether the machine may be the cause.</returns>
+    internal (string? Problem, bool IsCutShort) Build(Submission submission)
     {
+        bool isCutShort = false;
         try
         {
-            if (submission.Build.Length > 0)
+            report?.Invoke($"{submission.Name}, building");
+            using NodeProcess build = new(
+                submission.Build, submission.Folder, stderrFile: null, options.EffectiveTimeLimit, cancel)
             {
-                report?.Invoke($"{submission.Name}, building");
-                using NodeProcess build = new(
-                    submission.Build, submission.Folder, stderrFile: null, options.EffectiveTimeLimit, cancel);
-                build.RunBuild();
-            }
-
-            return null;
+                OnCutShort = () => isCutShort = true,
+            };
+            build.RunBuild();
+            return (null, false);
         }
         catch (Exception fault) when (fault is ProgramFaultException or IOException)
         {
-            return fault.Message;
+            return (fault.Message, isCutShort || fault is IOException);
         }
     }
 
-    private Verdict Grade(string command, string? directory, Level level, string label)
+    private Verdict Grade(string command, string? directory, Level level, string label, Action? onCutShort)
     {
         using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         limit.CancelAfter(options.EffectiveTimeLimit);
@@ -62,6 +55,7 @@ public sealed class Grader(GradingOptions options, Action<string>? report, Cance
         };
         using Timer progress = new(
             _ => report?.Invoke($"{label}, {run.Progress}"), null, ProgressInterval, ProgressInterval);
+        using CoreClaim core = new();
         try
         {
             return run.Run();
@@ -73,10 +67,14 @@ public sealed class Grader(GradingOptions options, Action<string>? report, Cance
         }
         catch (IOException fault)
         {
+            onCutShort?.Invoke();
             return Verdict.OfProgramFault(level, $"cannot communicate with the program: {fault.Message}");
         }
 
         INode Start(string? stderrFile) =>
-            new NodeProcess(command, directory, stderrFile, options.ResponseTimeout, limit.Token);
+            new NodeProcess(command, directory, stderrFile, options.ResponseTimeout, limit.Token)
+            {
+                OnCutShort = onCutShort,
+            };
     }
 }

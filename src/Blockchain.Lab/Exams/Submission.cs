@@ -36,7 +36,7 @@ public sealed record Submission(string Name, string Folder)
     /// <summary>The notes as the table, the CSV file and the feedback show them.</summary>
     public IEnumerable<string> NoteLines => Notes.Select(note => $"Note: {note}");
 
-    /// <summary>Why this machine cannot grade it, if it cannot. Unlike a problem, this earns no grade at all.</summary>
+    /// <summary>Why its grade is unknown, if it is. A problem alone earns 0 points, but this earns no grade.</summary>
     public string? Obstacle { get; init; }
 
     /// <summary>Whether it runs in the download's own folder instead of a temporary copy.</summary>
@@ -81,10 +81,16 @@ public sealed record Submission(string Name, string Folder)
                 MainFile = launch.MainFile is { } main ? Characters.Plain(Path.GetRelativePath(Folder, main)) : "",
             };
         }
+        catch (NoProgramException fault)
+        {
+            return this with { Problem = Characters.Plain(fault.Message) };
+        }
         catch (Exception fault) when (
             fault is InvalidDataException or IOException or UnauthorizedAccessException or NotSupportedException)
         {
-            return this with { Problem = Characters.Plain(fault.Message) };
+            // The files may hold a correct program.
+            string problem = Characters.Plain(fault.Message);
+            return this with { Problem = problem, Obstacle = problem.TrimEnd('.') };
         }
     }
 

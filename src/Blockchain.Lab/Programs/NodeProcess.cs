@@ -15,6 +15,8 @@ public sealed partial class NodeProcess : INode
     // Set for the program and inherited by what it starts, so that also a process that has left its parent is found.
     private const string Mark = "BLOCKCHAIN_LAB";
 
+    private const int KilledExitCode = 128 + 9;
+
     private readonly string _mark = Guid.NewGuid().ToString("N");
     private readonly Process _process;
     private readonly Stream _input;
@@ -108,6 +110,10 @@ public sealed partial class NodeProcess : INode
     /// <summary>Whether the caller replaces the process once <see cref="IsInputClosed"/> is true.</summary>
     internal bool IsReplaceable { get; set; }
 
+    /// <summary>Called before a fault that the machine may have caused: a timeout, or a kill for lack of memory.
+    /// </summary>
+    internal Action? OnCutShort { get; init; }
+
     /// <summary>Whether the input was closed to find out if a response was still coming.</summary>
     internal bool IsInputClosed { get; private set; }
 
@@ -153,6 +159,7 @@ public sealed partial class NodeProcess : INode
         _cancel.ThrowIfCancellationRequested();
         if (!hasExited || _process.ExitCode != 0)
         {
+            NoteCutShort(isLate: !hasExited);
             Kill();
             string[] lines = [.. output.Finish(MostToEnd), .. _errors.Finish(MostToEnd)];
             throw new ProgramFaultException(
@@ -239,6 +246,7 @@ public sealed partial class NodeProcess : INode
     {
         _process.WaitForExit(1_000);
         _cancel.ThrowIfCancellationRequested();
+        NoteCutShort(_isLate);
         Kill(); // A leftover child process may keep the pipe open.
         string[] errors = _errors.Finish(MostToEnd);
         string said = Said([.. _output.Printed, .. errors]);
@@ -256,6 +264,14 @@ public sealed partial class NodeProcess : INode
 
         static string Said(string[] lines) =>
             lines.Length > 0 ? $"\nand it printed\n    {string.Join("\n    ", lines)}" : string.Empty;
+    }
+
+    private void NoteCutShort(bool isLate)
+    {
+        if (isLate || _process is { HasExited: true, ExitCode: KilledExitCode })
+        {
+            OnCutShort?.Invoke();
+        }
     }
 
     private void Kill()

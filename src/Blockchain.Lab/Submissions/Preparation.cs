@@ -12,6 +12,7 @@ internal sealed class Preparation(
 
     /// <summary>Copies and unpacks the files, and finds the program.</summary>
     /// <exception cref="InvalidDataException">The files are refused, or hold no single program.</exception>
+    /// <exception cref="NoProgramException">They are only documents.</exception>
     public Launch Run()
     {
         bool isLooseScript = handIn.IsLooseScript && handIn.MayStart(handIn.Parts[0].Name);
@@ -56,7 +57,10 @@ internal sealed class Preparation(
     /// <param name="workingDirectory">Where the program runs. The folders around it may have any name.</param>
     public string? Obstacle(string workingDirectory) => _work.Displaced
         .Where(one => !WorkFolder.IsWithin(workingDirectory, one.Path) && MayBeCode(one.Path, one.Original))
-        .Select(one => $"its file system cannot store {one.Original} under that name").FirstOrDefault();
+        .Select(one => $"this file system cannot store {one.Original} under that name")
+        .Concat(_work.Unreadable.Where(path => SourceFile.Of(path) is not null || FileKinds.IsZip(path))
+            .Select(path => $"{path} cannot be read"))
+        .FirstOrDefault();
 
     private bool MayBeCode(string path, string original)
     {

@@ -35,7 +35,8 @@ internal static class ProgramFinder
     /// <param name="starters">The main files of a folder that is laid out like a template, or that of a plan.</param>
     /// <param name="notes">Receives the names of other programs.</param>
     /// <param name="uploads">The files in the order of their upload, if that is known.</param>
-    /// <exception cref="InvalidDataException">There is no program, or there are several.</exception>
+    /// <exception cref="InvalidDataException">No single program is recognized.</exception>
+    /// <exception cref="NoProgramException">There is nothing that could be one.</exception>
     public static Launch Find(string folder, SourceFile[] starters, List<string> notes, string[]? uploads = null)
     {
         SourceSet sources = new(folder);
@@ -43,8 +44,9 @@ internal static class ProgramFinder
         SourceFile[] candidates = starters.Length > 0 ? starters : Candidates(programs, sources);
         if (candidates is not [var main])
         {
-            throw new InvalidDataException(
-                candidates.Length > 1 ? Several(folder, candidates, uploads ?? []) : None(folder));
+            throw candidates.Length > 1 ? new InvalidDataException(Several(folder, candidates, uploads ?? []))
+                : HoldsOnlyDocuments(folder) ? new NoProgramException(None(folder))
+                : new InvalidDataException(None(folder));
         }
 
         if (string.IsNullOrWhiteSpace(main.Text))
@@ -131,9 +133,11 @@ internal static class ProgramFinder
     {
         string[] paths = [.. candidates.Select(file => file.FullName)];
         string[] ordered = [.. uploads.Where(name => paths.Contains(Path.Combine(folder, name)))];
-        return $"several nodes found: {List(folder, paths)}. Keep only one."
+        return $"several nodes found: {List(folder, paths)}. Choose one with --plan."
             + (ordered.Length == paths.Length ? $" {ordered[^1]} was uploaded last." : null);
     }
+
+    private static bool HoldsOnlyDocuments(string folder) => FileKinds.OwnFiles(folder).All(FileKinds.IsDocument);
 
     private static string None(string folder)
     {

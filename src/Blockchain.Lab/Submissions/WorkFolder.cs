@@ -28,6 +28,9 @@ internal sealed class WorkFolder(string root, bool keepsGit, CancellationToken c
     /// <summary>The entries whose names were taken or reserved: where each is now, and where it belongs.</summary>
     public List<(string Path, string Original)> Displaced { get; } = [];
 
+    /// <summary>The relative paths of the files on disk that could not be read.</summary>
+    public List<string> Unreadable { get; } = [];
+
     /// <summary>Whether a path is a folder or lies below it.</summary>
     public static bool IsWithin(string path, string folder) => (path + Path.DirectorySeparatorChar)
         .StartsWith(Path.TrimEndingDirectorySeparator(folder) + Path.DirectorySeparatorChar, StringComparison.Ordinal);
@@ -156,6 +159,10 @@ internal sealed class WorkFolder(string root, bool keepsGit, CancellationToken c
         {
             string why = entry is DiskEntry ? "cannot be read" : "is a symbolic link";
             Notes.Add($"{Path.GetRelativePath(root, path)} {why} and was left out.");
+            if (entry is DiskEntry)
+            {
+                Unreadable.Add(Path.GetRelativePath(root, path));
+            }
         }
     }
 

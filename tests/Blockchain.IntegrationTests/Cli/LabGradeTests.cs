@@ -26,14 +26,14 @@ public sealed class LabGradeTests : IDisposable
 
         RunResult result = await GradeAsync("class.zip");
 
-        result.ExitCode.Should().Be(0, result.ToString());
+        result.ExitCode.Should().Be(1, result.ToString());
         result.Output.Should().Contain("Skipped documents: handout.pdf");
         File.ReadAllLines(_data.Sub("grades.csv")).Should().Equal(
             "submission,crash,total,possible,notes,name,id",
             "\"'=A1, Jo_7_assignsubmission_file\",15,15,15,,\"'=A1, Jo\",7",
-            "\"'=A1, Jo_8_assignsubmission_file\",0,0,15,"
-                + "crash ERROR: cannot unpack: node.zip: it is damaged or not a zip file.,\"'=A1, Jo\",8");
-        Directory.GetDirectories(_data.Sub("feedback")).Should().HaveCount(2);
+            "\"'=A1, Jo_8_assignsubmission_file\",,,15,"
+                + "NOT GRADED: cannot unpack: node.zip: it is damaged or not a zip file.,\"'=A1, Jo\",8");
+        Directory.GetDirectories(_data.Sub("feedback")).Should().ContainSingle();
     }
 
     [PythonFact]
@@ -94,9 +94,10 @@ public sealed class LabGradeTests : IDisposable
 
         RunResult result = await GradeAsync("class", "--dry-run", "--build", $"touch \"{_data.Sub("built")}\"");
 
-        result.ExitCode.Should().Be(0, result.ToString());
+        result.ExitCode.Should().Be(1, result.ToString());
         result.Lines[1].Should().MatchRegex("^ann +1 +lamport.py +touch .* && python3 ./lamport.py$");
-        result.Lines[2].Should().MatchRegex("^bob +2 +ERROR: several nodes found: a.py, b.py");
+        result.Lines[2].Should().MatchRegex("^bob +2 +NOT GRADED$");
+        result.Output.Should().Contain("NOT GRADED: several nodes found: a.py, b.py");
         Directory.GetFileSystemEntries(_data.Path).Should().Equal(_data.Sub("class"));
     }
 

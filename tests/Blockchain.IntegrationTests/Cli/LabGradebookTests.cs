@@ -28,13 +28,13 @@ public sealed class LabGradebookTests : IDisposable
     [Theory]
     [InlineData(LabOnly + "\"Ng, \"\"Al\"\"\",11, A ,§\nBo,111,A,\n", "lab", "7.5")]
     [InlineData("LastName;FirstName;ID;Lab (8)\nPoints Possible;;;2,50\nNg;Äl;11;§", "Lab", "\"1,88\"")]
-    [InlineData(Moodle + "\"Participant 11\",\"Al,\nNg\",§,100.00,\"a\n\nb\"\n", null, "75")]
+    [InlineData(Moodle + "\"Participant 11\",\"Al\n\",§,100.00,\"a\n\nb\"\n", null, "75")]
     [InlineData("ID,Name,Bewertung,Bestwertung\nTeilnehmer/in11,Al,§,\"10,00\"\n", "Bewertung", "\"7,5\"")]
-    [InlineData("Identifiant,Nom,Note,Note maximale\nParticipant11,Points Possible,§,20\n", "Note", "15")]
+    [InlineData("Identifiant,Nom,Note,Note maximale\nParticipant11,Al,§,20\nP2,Points Possible,,20\n", "Note", "15")]
     [InlineData(LabOnly + "Al,11,A,EX\n", "Lab", "")]
     public void Only_the_grade_changes_and_it_is_scaled_to_the_maximum(string sheet, string? column, string grade)
     {
-        Submission student = new("al", "") { Id = "11" };
+        Submission student = new("Al", "") { Id = "11" };
         foreach (string earlier in (string[])["", "\"1\""])
         {
             Fill(sheet.Replace("§", earlier), column, student).Should().Be(sheet.Replace("§", grade));
@@ -77,12 +77,42 @@ public sealed class LabGradebookTests : IDisposable
         Fill(TeamHeadings + Teams.Replace("R&D", "Red 1 A"), null, new Submission("Red 1 A", "") { Id = "7" }));
 
     [Theory]
-    [InlineData("Green", true)]
-    [InlineData("Bo Elm", false)]
-    [InlineData("Participant", false)]
-    public void Without_a_known_Group_column_another_name_gets_a_warning(string name, bool warns) =>
-        new ExportedGradebook($"ID,Nom,Groupe,Note,Maximum\n{Teams}", "Note", [new(name, "") { Id = "12" }], 40)
-            .Describe().Any(line => line.Contains("has another name")).Should().Be(warns);
+    [InlineData("Bo Elm")]
+    [InlineData("bo_elm")]
+    [InlineData("Participant")]
+    public void A_Moodle_row_takes_its_own_student_s_grade_or_an_anonymous_one(string name) =>
+        Fill($"ID,Nom,Groupe,Note,Maximum\n{Teams}", "Note", new(name, "") { Id = "12" }).Should().Contain("R&D,30,");
+
+    [Theory]
+    [InlineData("ID,Nom,Groupe,Note,Maximum\n", "Note", "Green")]
+    [InlineData("ID,Nom,Groupe,Note,Maximum\n", "Note", "Cy Ash")]
+    [InlineData("Identifier,Full name,Status,Grade,Maximum Grade\n", null, "Cy Ash")]
+    [InlineData(TeamHeadings, null, "Cy Ash")]
+    public void A_Moodle_row_takes_no_grade_of_another_name(string headings, string? column, string name) =>
+        Assert.Throws<InvalidDataException>(() => Fill(headings + Teams, column, new(name, "") { Id = "12" }));
+
+    [PythonFact]
+    public async Task Another_assignment_s_worksheet_is_refused_and_each_remedy_grades_the_right_student()
+    {
+        const string Import = "grades-import.csv";
+        Write("class/Ann Adams_17_assignsubmission_file/node.py", "input()");
+        Write("other.csv", $"{Moodle}Participant 17,Bob Baker,,100.00,\nParticipant 18,Ann Adams,,100.00,\n");
+        Write("own.csv", $"{Moodle}Participant 17,Ann Adams,,100.00,\nParticipant 18,Bob Baker,,100.00,\n");
+        Write("plan.csv", "submission,name,id,node,program,build,skip\n"
+            + "Ann Adams_17_assignsubmission_file,Ann Adams,18");
+
+        RunResult result = await GradeAsync("other.csv");
+
+        result.ExitCode.Should().Be(2, result.ToString());
+        result.Errors.Should().ContainAll("Bob Baker), which has another name", "this assignment's worksheet");
+        Directory.GetFiles(_data.Path, "grades*").Should().BeEmpty();
+        foreach (string[] remedy in (string[][])[["own.csv"], ["other.csv", "--plan", _data.Sub("plan.csv")]])
+        {
+            File.Delete(_data.Sub(Import));
+            await GradeAsync(remedy[0], remedy[1..]);
+            File.ReadAllText(_data.Sub(Import)).Should().ContainAll("Ann Adams,0,", "Bob Baker,,");
+        }
+    }
 
     [PythonFact]
     public async Task An_unknown_team_stops_the_run_until_a_plan_gives_its_name_or_a_participant()

@@ -6,7 +6,7 @@ namespace Blockchain.IntegrationTests.Cli;
 /// <summary>The lab on a machine whose only working tool is a Python named <c>python</c>.</summary>
 public sealed class LabToolTests : IDisposable
 {
-    private const string Missing = "cannot be graded on this machine: 'node' was not found.";
+    private const string Missing = "cannot be graded: 'node' was not found.";
 
     private readonly TempFolder _data = new();
 
@@ -48,7 +48,7 @@ public sealed class LabToolTests : IDisposable
         result.ExitCode.Should().Be(1, result.ToString());
         result.Errors.Should().StartWith($"lab: 1 of 2 submissions {Missing}").And.EndWith(Missing);
         result.Lines[1].Should().MatchRegex("^ann +FAILED +0$");
-        result.Lines[2].Should().MatchRegex("^bob +- +-$");
+        result.Lines[2].Should().MatchRegex("^bob +- +NOT GRADED$");
         File.ReadAllLines(_data.Sub("grades.csv"))[2].Should().StartWith("bob,,,40,NOT GRADED: 'node' was not found.");
         Directory.GetDirectories(_data.Sub("feedback")).Select(Path.GetFileName).Should().Equal("ann");
     }

@@ -77,6 +77,15 @@ public sealed class LabVerbTests : IDisposable
             .And.Contain("&quot;,7654321]").And.Contain("in the order in which they entered");
     }
 
+    [LinuxFact]
+    public async Task A_node_runs_under_the_batch_policy()
+    {
+        RunResult result = await InProcess.RunAsync(
+            null, "lab", "--node", "sh -c \"echo policy $(cut -d' ' -f41 /proc/$$/stat) >&2\"");
+
+        result.Output.Should().Contain("policy 3");
+    }
+
     [Fact]
     public async Task A_language_without_a_template_is_pointed_to_the_options_that_take_it()
     {

@@ -44,7 +44,7 @@ public sealed class FileNameTests : DownloadFixture
     [InlineData("aux.c", "./run", "aux.c")]
     public void Code_that_loses_its_name_is_not_graded(string name, string? run, string displaced) =>
         Prepare(Windows, run, "node.py", name).Obstacle
-            .Should().Be($"its file system cannot store {displaced} under that name");
+            .Should().Be($"this file system cannot store {displaced} under that name");
 
     [Fact]
     public void Names_are_kept_where_the_system_allows_them()

@@ -16,9 +16,9 @@ public sealed class ProgramFinderTests : DownloadFixture
     [InlineData("node.py", "node.py", "backup/node.py", "node (1).py", "broken.zip:x")]
     [InlineData("a/x.py", "a/x.py", "env/pyvenv.cfg:", "env/bin/node.py", "node_modules/y/node.js")]
     [InlineData("a/x.mjs", "a/x.mjs", "plot.py:import math")]
-    [InlineData("several nodes found: a.py, b.js. Keep only one.", "a.py", "b.js")]
-    [InlineData("several nodes found: v1/node.py, v2/node.py. Keep only one.", "v1/node.py", "v2/node.py")]
-    [InlineData("several nodes found: node.py, node.js. Keep only one.", "node.py", "node.js")]
+    [InlineData("several nodes found: a.py, b.js. Choose one with --plan.", "a.py", "b.js")]
+    [InlineData("several nodes found: v1/node.py, v2/node.py. Choose one with --plan.", "v1/node.py", "v2/node.py")]
+    [InlineData("several nodes found: node.py, node.js. Choose one with --plan.", "node.py", "node.js")]
     [InlineData("main.py", "main.py", "node.py:class Node: pass")]
     [InlineData("main.py", "main.py", "node.py:# one event from stdin\nclass Node:\n  def input(self): pass")]
     [InlineData("main.js", "main.js", "node.js:/* Fed from stdin. */ class Node { }")]
@@ -34,13 +34,13 @@ public sealed class ProgramFinderTests : DownloadFixture
     [InlineData("node.py", "node.py:mark = '#'; sys.stdin", "old/node.py")]
     [InlineData("mutex.py", "io2.py", "mutex.py:import os; import io2")]
     [InlineData("mutex.js", "wire.js", "mutex.js:const w = require('./wire.js')")]
-    [InlineData("several nodes found: a.py, b.py. Keep only one.", "a.py:__main__ stdin", "b.py:import a")]
+    [InlineData("several nodes found: a.py, b.py. Choose one with --plan.", "a.py:__main__ stdin", "b.py:import a")]
     [InlineData("lamport.py", "lamport.py", "clock.py:# Called from lamport.py\n'''\nimport lamport\n'''")]
     [InlineData("lamport.js", "lamport.js", "clock.js:// Called from 'lamport.js'")]
     [InlineData("src/a.py", "plot.py:input()", "src/a.py:import b\nstdin", "src/b.py:want enter")]
-    [InlineData("several nodes found: final.py, old/node.py. Keep only one.", "final.py", "old/node.py")]
+    [InlineData("several nodes found: final.py, old/node.py. Choose one with --plan.", "final.py", "old/node.py")]
     [InlineData(
-        "several nodes found: 1/a.py, 2/a.py. Keep only one.",
+        "several nodes found: 1/a.py, 2/a.py. Choose one with --plan.",
         "1/a.py:import b\nstdin", "1/b.py:1", "2/a.py:import b\nstdin", "2/b.py:2")]
     public void The_program_is_found_or_the_candidates_are_named(string expected, params string[] files) =>
         Rows(Folder("class", [("bob.py", ""), .. files.Select(file => file.Split(':', 2)).Select(
@@ -48,8 +48,8 @@ public sealed class ProgramFinderTests : DownloadFixture
             .Should().Equal($"ann||{expected}", "bob||bob.py");
 
     [Theory]
-    [InlineData("node-1.py", "node-1.py, node.py. Keep only one. node-1.py was uploaded last.")]
-    [InlineData("node.py", "node (2).py, node.py. Keep only one. node.py was uploaded last.")]
+    [InlineData("node-1.py", "node-1.py, node.py. Choose one with --plan. node-1.py was uploaded last.")]
+    [InlineData("node.py", "node (2).py, node.py. Choose one with --plan. node.py was uploaded last.")]
     public void Two_uploads_of_a_program_are_ambiguous(string second, string candidates) => Rows(Folder(
         "class", ("ann_1_9_node.py", Python), ($"ann_1_10_{second}", $"{Python}\n"), ("bob_2_7_node.py", Python)))
         .Should().Equal($"ann|1|several nodes found: {candidates}", "bob|2|node.py");
@@ -97,6 +97,16 @@ public sealed class ProgramFinderTests : DownloadFixture
     public void An_imported_node_is_not_reported_as_ungraded(string main, string note) =>
         Each(Student((main, "import lamport"), ("lamport.py", "stdin # want, enter")), one => string.Concat(one.Notes))
             .Should().Equal(note);
+
+    [Fact]
+    public void An_untouched_Python_template_of_0_11_0_is_not_graded_in_place_of_the_work()
+    {
+        string template =
+            File.ReadAllText(Repository.PathOf("tests", "fixtures", "inputs", "lab", "starter_0.11.0.py"));
+
+        Rows(Folder("class", ("ann/node.py", template), ("ann/lamport.py", Python), ("bob/node.py", Python)))
+            .Should().Equal("ann||lamport.py", "bob||node.py");
+    }
 
     [Fact]
     public void Notes_reach_the_CSV_file()
