@@ -5,6 +5,7 @@ using Blockchain.Benchmarks.Callers;
 using Blockchain.Benchmarks.Classes;
 using Blockchain.Benchmarks.Distance;
 using Blockchain.Benchmarks.Downloads;
+using Blockchain.Benchmarks.Grading;
 using Blockchain.Benchmarks.Groups;
 using Blockchain.Benchmarks.Growth;
 using Blockchain.Benchmarks.Hall;
@@ -219,6 +220,7 @@ internal static class BenchCommand
             scripts/bench --deposits 1500
             scripts/bench --list 100000
             scripts/bench --native --preview 10000
+            scripts/bench --native --lab 1000 --rounds 1 --runs 3
             scripts/bench --downloads 300
             scripts/bench --page 100000
             scripts/bench --tabs 20
@@ -231,7 +233,7 @@ internal static class BenchCommand
                 Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Logging,
                 Tabs.Option, RoundTrip.Option, Bursts.Option, Minutes.Option, Newcomer.Option, Callers.Option, Quick,
                 Program.Option, Native, Json, WalletRun.Blocks.Option, SignerRun.Count.Option, RepeatedRun.Count.Option,
-                PreviewRun.Rows.Option, BackupCost.Option, .. JoinCommand.Options,
+                PreviewRun.Rows.Option, BackupCost.Option, GradingRun.Seeds.Option, .. JoinCommand.Options,
             ],
             context => context.Settings.Read(RepeatedRun.Count) is > 1 and int runs
                 ? RepeatedRun.RunAsync(runs, context.Settings.Read(Json), context.Stopping)
@@ -265,7 +267,7 @@ internal static class BenchCommand
         (bool asJson, bool isPow, bool isRecovery) = (settings.Read(Json), settings.Read(Pow), settings.Read(Recovery));
         (int backup, int imported, int entries) = (settings.Read(Backup), settings.Read(Import), settings.Read(Page));
         (int deposits, int rows, int tabs) = (settings.Read(Deposits), ReadList(settings), settings.Read(Tabs));
-        (int members, int slowdown, bool follow) = ReadClass(settings);
+        ((int members, int slowdown, bool follow), int seeds) = (ReadClass(settings), settings.Read(GradingRun.Seeds));
         (DistanceOptions? distance, SimulatedDistance? phones) = (ReadDistance(context, members), ReadPhones(settings));
         (bool IsGiven, string Name)[] kinds =
         [
@@ -276,8 +278,8 @@ internal static class BenchCommand
             (deposits > 0, "--deposits"), (rows > 0, "--list"), (members > 0 && distance is null, "--class"),
             (distance is not null, "--distance"), (tabs > 0, "--tabs"), (mined > 0, "--wallet"),
             (settings.IsGiven(Callers), "--callers"), (settings.Read(Quick), "--quick"), (hall is not null, "--hall"),
-            (members + rows + behind == 0 && callers is null && distance is null && settings.IsGiven(Against),
-                "--against"), (keys > 0, "--signers"), (previewed > 0, "--preview"),
+            (members + rows + behind + seeds == 0 && callers is null && distance is null && settings.IsGiven(Against),
+                "--against"), (keys > 0, "--signers"), (previewed > 0, "--preview"), (seeds > 0, "--lab"),
         ];
         RefuseCombination(settings, kinds);
         ChooseProgram(settings, isInProcess: isPow || isGrowth || slowdown > 0 || keys > 0);
@@ -308,6 +310,7 @@ internal static class BenchCommand
                 : imported > 0 ? await ImportRun.RunAsync(options, imported, asJson, cancel)
                 : deposits > 0 ? await DepositRun.RunAsync(options, deposits, asJson, cancel)
                 : rows > 0 ? await ListRun.RunAsync(options, rows, other, asJson, cancel)
+                : seeds > 0 ? await GradingRun.RunAsync(seeds, options.Rounds, other, asJson, cancel)
                 : previewed > 0 ? await PreviewRun.RunAsync(options, previewed, asJson, cancel)
                 : downloads > 0 ? await DownloadRun.RunAsync(options, downloads, asJson, cancel)
                 : behind > 0 ? await NewcomerRun.RunAsync(options.Data, behind, other, asJson, cancel)

@@ -208,6 +208,22 @@ public sealed class BenchTests : IDisposable
 
     [LongFact]
     [Trait("Stage", "benchmarks")]
+    public async Task Grading_is_compared_by_CPU_time_and_elapsed_time()
+    {
+        await using ProcessRunner bench = Start(
+            _data, "--lab", "1", "--rounds", "1", "--json", "--data", _data.Path, "--against", Checkout);
+
+        RunResult result = await bench.WaitForExitAsync(TimeSpan.FromMinutes(10));
+
+        JsonElement[] rows = [.. result.Lines.Select(line => JsonElement.Parse(line))];
+        rows.Select(row => row.GetProperty("figure").GetString())
+            .Should().Equal(["CPU time", "elapsed time"], result.ToString());
+        rows.Should().AllSatisfy(row => row.GetProperty("ratio").GetDouble().Should().BePositive()
+            .And.Be(row.GetProperty("here_s").GetDouble() / row.GetProperty("there_s").GetDouble()));
+    }
+
+    [LongFact]
+    [Trait("Stage", "benchmarks")]
     public async Task The_treasurers_review_is_compared_with_the_command()
     {
         RunResult result = await RunAsync("--preview", "25", "--rounds", "1", "--json", "--data", _data.Path);
