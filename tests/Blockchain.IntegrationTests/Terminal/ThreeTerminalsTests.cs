@@ -117,6 +117,7 @@ public sealed class ThreeTerminalsTests
         private readonly TempFolder _data = new();
         private readonly string _bank = $"127.0.0.1:{Ports.Free()}";
         private readonly Dictionary<string, int> _rowsRead = [];
+        private readonly Dictionary<string, string[]> _arguments = [];
         private bool _areClocksExact = true;
 
         public Dictionary<string, PseudoTerminal> Terminals { get; } = [];
@@ -138,13 +139,18 @@ public sealed class ThreeTerminalsTests
         {
             if (line.Split(' ') is ["$", "scripts/blockchain", .. var arguments])
             {
-                _rowsRead[name] = 0;
+                (_rowsRead[name], _arguments[name]) = (0, arguments);
                 Terminals[name] = PseudoTerminal.StartIn(
                     _data, "xterm", $"echo $$ >{name}.pid; exec {{0}}",
                     [.. arguments, name == "bank" ? "--listen" : "--bank", _bank]);
             }
             else if (line.StartsWith("$ pkill -9", StringComparison.Ordinal))
             {
+                // The pattern finds only this client, wherever its other options stand.
+                Regex pattern = new(line.Split('\'')[1]);
+                _arguments.Keys.Where(other => pattern.IsMatch(string.Join(' ', _arguments[other])))
+                    .Should().Equal(name);
+                $"client --trace --name {name}".Should().MatchRegex(pattern);
                 string id = await File.ReadAllTextAsync(_data.Sub($"{name}.pid"));
                 using Process victim = Process.GetProcessById(int.Parse(id, CultureInfo.InvariantCulture));
                 victim.Kill();
@@ -162,8 +168,9 @@ public sealed class ThreeTerminalsTests
             {
                 await ExpectAsync(name, line.Replace("127.0.0.1:8000", _bank));
 
-                // After the first RELEASE, clocks depend on the order in which messages arrive.
-                _areClocksExact &= !line.Contains("SUCCESS", StringComparison.Ordinal);
+                // After the first entry, clocks depend on the order in which messages arrive.
+                _areClocksExact &= !line.Contains("enter the critical section", StringComparison.Ordinal)
+                    && !line.Contains("SUCCESS", StringComparison.Ordinal);
             }
         }
 
