@@ -158,15 +158,22 @@ internal sealed partial class ExportedGradebook
             return one.Id == "" ? $"{one.Name} has no ID" : $"ID {one.Id} of {one.Name} is in {places}";
         }
 
-        // A member's copy of a team's work is named GROUP-NAME, and a translated Group column may be unknown.
-        if (_canvasPoints is null && teams is null && !one.IsIdCorrected
-            && !only.Cells.Select(group => $"{group}-").Prepend("").Any(it => MoodleTeams.IsNamedAfter(one, only, it)))
+        if (_canvasPoints is null && teams is null && !one.IsIdCorrected && !IsNamedAfter(one, only))
         {
             return $"by its number, {one.Name} would go to line {only.Line} ({only[0]}, {only[1]}), which has another "
                 + "name";
         }
 
         return Claim(one, only);
+    }
+
+    // A member's copy of a team's work is named GROUP-NAME, and a translated Group column may be unknown.
+    private bool IsNamedAfter(Submission one, CsvRecord row)
+    {
+        int name = _header.Named.FirstOrDefault(at => ListHeader.Fold(_header.HeadingOf(at)) == "full name", 1);
+        CsvRecord student = row with { Cells = [IdCell(row), row[name]] };
+        return row.Cells.Select(group => $"{group}-").Prepend("")
+            .Any(prefix => MoodleTeams.IsNamedAfter(one, student, prefix));
     }
 
     private string? Claim(Submission one, CsvRecord row)

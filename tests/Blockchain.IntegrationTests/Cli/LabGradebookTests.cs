@@ -31,6 +31,7 @@ public sealed class LabGradebookTests : IDisposable
     [InlineData(Moodle + "\"Participant 11\",\"Al\n\",§,100.00,\"a\n\nb\"\n", null, "75")]
     [InlineData("ID,Name,Bewertung,Bestwertung\nTeilnehmer/in11,Al,§,\"10,00\"\n", "Bewertung", "\"7,5\"")]
     [InlineData("Identifiant,Nom,Note,Note maximale\nParticipant11,Al,§,20\nP2,Points Possible,,20\n", "Note", "15")]
+    [InlineData("Status,Grade,Maximum grade,Full name,Identifier\nLate,§,20,Al,Participant 11\n", null, "15")]
     [InlineData(LabOnly + "Al,11,A,EX\n", "Lab", "")]
     public void Only_the_grade_changes_and_it_is_scaled_to_the_maximum(string sheet, string? column, string grade)
     {
