@@ -273,13 +273,12 @@ internal static class BenchCommand
         [
             (isPow, "--pow"), (isGrowth, "--growth"), (isTls, "--tls"), (isStranger, "--stranger"),
             (downloads > 0, "--downloads"), (behind > 0, "--newcomer"), (join is not null, "--join"),
-            (isRecovery, "--recovery"), (backup > 0, "--backup"),
-            (options.Logging, "--logging"), (imported > 0, "--import"), (entries > 0, "--page"),
-            (deposits > 0, "--deposits"), (rows > 0, "--list"), (members > 0 && distance is null, "--class"),
-            (distance is not null, "--distance"), (tabs > 0, "--tabs"), (mined > 0, "--wallet"),
+            (isRecovery, "--recovery"), (backup > 0, "--backup"), (options.Logging, "--logging"), (seeds > 0, "--lab"),
+            (imported > 0, "--import"), (entries > 0, "--page"), (deposits > 0, "--deposits"), (rows > 0, "--list"),
+            (members > 0 && distance is null, "--class"), (distance is not null, "--distance"), (tabs > 0, "--tabs"),
             (settings.IsGiven(Callers), "--callers"), (settings.Read(Quick), "--quick"), (hall is not null, "--hall"),
             (members + rows + behind + seeds == 0 && callers is null && distance is null && settings.IsGiven(Against),
-                "--against"), (keys > 0, "--signers"), (previewed > 0, "--preview"), (seeds > 0, "--lab"),
+                "--against"), (keys > 0, "--signers"), (previewed > 0, "--preview"), (mined > 0, "--wallet"),
         ];
         RefuseCombination(settings, kinds);
         ChooseProgram(settings, isInProcess: isPow || isGrowth || slowdown > 0 || keys > 0);
