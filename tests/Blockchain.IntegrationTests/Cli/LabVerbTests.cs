@@ -57,7 +57,7 @@ public sealed class LabVerbTests : IDisposable
             .Select(line => line.Split(["crash FAILED", "crash ERROR"], StringSplitOptions.None)[0].TrimEnd('"'))
             .Should()
             .Equal(
-                "submission,crash,total,possible,notes,name,id", "\"'=1+1\",0,0,15,",
+                "submission,crash,total,possible,notes,name,id", "'=1+1,0,0,15,",
                 "\"Zoë, B\",15,15,15,,\"Zoë, B\",", "empty,0,0,15,", "greedy one.py,0,0,15,");
         File.ReadAllText(PathOf("feedback/Zoë, B/lab.txt")).Should().Contain("3/4/5 clients").And.NotContain("7000");
         File.ReadAllText(PathOf("feedback/Zoë, B/results.json")).Should().NotContain("7000");
