@@ -57,7 +57,7 @@ public sealed class LabVerbTests : IDisposable
             .Select(line => line.Split(["crash FAILED", "crash ERROR"], StringSplitOptions.None)[0].TrimEnd('"'))
             .Should()
             .Equal(
-                "submission,crash,total,possible,notes,name,id", "\"'=1+1\",0,0,15,",
+                "submission,crash,total,possible,notes,name,id", "'=1+1,0,0,15,",
                 "\"Zoë, B\",15,15,15,,\"Zoë, B\",", "empty,0,0,15,", "greedy one.py,0,0,15,");
         File.ReadAllText(PathOf("feedback/Zoë, B/lab.txt")).Should().Contain("3/4/5 clients").And.NotContain("7000");
         File.ReadAllText(PathOf("feedback/Zoë, B/results.json")).Should().NotContain("7000");
@@ -116,6 +116,15 @@ public sealed class LabVerbTests : IDisposable
             .ContainAll("submission,snapshot,overlap,total,possible", "ann,50,50,100,100", "bob,50,0,50,100");
         File.ReadAllText(PathOf("feedback/bob/failure.html")).Should().Contain("\"crossing\":");
         File.ReadAllText(PathOf("all.csv")).Should().Contain("submission,exclusion,ledger,crash,reorder,loss,total");
+    }
+
+    [LinuxFact]
+    public async Task A_node_runs_under_the_batch_policy()
+    {
+        RunResult result = await InProcess.RunAsync(
+            null, "lab", "--node", "sh -c \"echo policy $(cut -d' ' -f41 /proc/$$/stat) >&2\"");
+
+        result.Output.Should().Contain("policy 3");
     }
 
     [Fact]
