@@ -74,8 +74,30 @@ function explainView({ run, turns: [turn] }) {
     };
 }
 
-function explainOrder({ block }) {
-    return { rest: [`Block ${block} is out of order: the old bank kept writing after another had taken over.`] };
+/** A block whose timestamp is not above the one before it: a repeated request, a late one, or another bank's. */
+function explainOrder({ run, block: index }) {
+    const block = run.blocks.findLast(one => one.index === index);
+    const turn = block && run.turns.findLast(one => one.key === keyOf(block.token));
+    const first = turn && run.blocks.find(one => one.index < index && keyOf(one.token) === turn.key);
+    if (first) {
+        return {
+            head: [named(run, turn), " pays twice."],
+            rest: [`Blocks ${first.index} and ${index} both contain its request ${turn.key}: the bank took a repeated call for a new one.`],
+            causes: [first, block],
+        };
+    }
+    if (turn?.epoch < run.viewAt(block?.t)?.epoch) {
+        return explainView({ run, turns: [turn] });
+    }
+    const before = turn && run.blocks.findLast(one => one.index + one.count === index);
+    if (before && (before.token.c - block.token.c || before.token.p - block.token.p) > 0) {
+        return {
+            head: ["The bank accepts a stale request from ", named(run, turn), "."],
+            rest: [`Block ${index} has timestamp ${turn.key}, but the block before it has the later ${keyOf(before.token)}.`],
+            causes: [before, block],
+        };
+    }
+    return { rest: [`Block ${index} is out of order: the old bank kept writing after another had taken over.`] };
 }
 
 function explainProgress({ run, client }) {
@@ -85,6 +107,15 @@ function explainProgress({ run, client }) {
 function explainRefusal({ run, turns: [turn] }) {
     const block = blockOf(run, turn);
     const refusal = run.messages.findLast(one => one.kind === "REFUSED" && keyOf(one.token) === turn.key);
+    const now = run.viewAt(run.verdict.t)?.epoch;
+    if (!block && turn.epoch < now) {
+        return {
+            head: ["Only the fencing token stops ", named(run, turn), "."],
+            rest: [`The bank should have rejected ${turn.key} because it belongs to view ${turn.epoch}, and the current view is ${now}. `
+                + "It rejects it only because it has already accepted a later timestamp."],
+            causes: [refusal].filter(Boolean),
+        };
+    }
     return {
         head: ["The bank rejects ", named(run, turn), ", which holds the lock."],
         rest: [block
