@@ -3,8 +3,8 @@ import { h } from "./dom.js";
 
 /**
  * @typedef {{ question: string, guesses: string[], correct: number | null, lookAt: string, answer: string, try: string,
- *     text?: string, ballot?: string[], onReveal?: () => void }} Lesson
- *     `ballot` replaces the guesses on phones and in saved answers.
+ *     ballot?: string[], requests?: string[], onReveal?: () => void }} Lesson
+ *     `ballot` replaces the guesses on phones and in saved answers. `requests` has the timestamps that a race asks about.
  */
 
 /** @param {number} choice */

@@ -49,8 +49,9 @@ export function describe(run, step) {
     told.splice(kinds.indexOf("view") + 1, 0, ...isRaised ? ["raises its clock to the view's"] : []);
 
     // A step that nothing has caused and that leaves the clock alone can only be a retry.
-    const verb = step.p > 0 && !step.in && told.length === 0 && step.c === step.c0 ? "resends" : "sends";
-    return [...received, ...told, ...[...sent].map(([name, to]) => `${verb} ${name} to ${to.join(", ")}`)].join("; ")
+    const isRetry = step.p > 0 && !step.in && told.length === 0 && step.c === step.c0 && sent.size > 0;
+    const sends = [...sent].map(([name, to]) => `${isRetry ? "resends" : "sends"} ${name} to ${to.join(", ")}`);
+    return [...received, ...told, ...sends].join("; ") + (isRetry ? ", because no acknowledgment has arrived yet" : "")
         || (step.c === step.c0 ? "learns that its latest blocks are final" : "advances its clock without a message");
 }
 

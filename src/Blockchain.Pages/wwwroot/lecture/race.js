@@ -2,6 +2,7 @@
 // lesson, with a question about its winner. A race of everyone has no diagram, because only the stage reports its steps.
 import { control } from "./class.js";
 import { count, h, list, ordinal, show, tokenChip, who } from "../dom.js";
+import { keyOf } from "../history.js";
 import { play, playbackLayout } from "../playback.js";
 import { canAct, getLines } from "../server.js";
 import { findRoom } from "./vote.js";
@@ -36,19 +37,34 @@ function tellFirstTap(finishers) {
 /** Lets the stage's phones show their places. */
 const announce = () => canAct() && control("race/reveal");
 
-/** @param {Finisher[]} finishers Two or more. @returns {import("../quiz.js").Lesson} */
-function questionOn(finishers) {
-    const [winner, ...others] = finishers;
-    const choices = byTap(finishers);
-    const why = winner.clock === others[0].clock ? "The clocks tie, so the lower client ID goes first." : "It has the lowest clock.";
+/**
+ * A change of the lock group voids every open request, so an entrant can have several timestamps. The question is
+ * about the view in which the winner paid.
+ * @param {Finisher[]} finishers Two or more.
+ * @param {{ e: number, token: import("../history.js").Token }[]} voided The entrants' requests that led to no block.
+ * @returns {import("../quiz.js").Lesson}
+ */
+function questionOn(finishers, voided) {
+    const asked = finishers.map(one => {
+        const earlier = one.view > finishers[0].view && voided.find(({ e, token }) => token.p === one.id && e === finishers[0].view);
+        return earlier ? { ...one, clock: earlier.token.c } : one;
+    });
+    const [winner, ...others] = asked;
+    const choices = byTap(asked);
+    const why = others.some(one => one.clock === winner.clock) ? "The clocks tie, so the lower client ID goes first." : "It has the lowest clock.";
+    const isRepeated = voided.some(({ e }) => e < winner.view);
+    const isVoided = isRepeated || asked.some((one, i) => one !== finishers[i]);
     return {
-        question: "Who got the lock first? A timestamp is (clock, client).",
+        question: `${isRepeated ? "The lock group changed, so they asked again. Who got the lock first then?" : "Who got the lock first?"} `
+            + "A timestamp is (clock, client).",
         guesses: choices.map(one => `${one.name} ${timestampOf(one)}, ${tapOf(one)}`),
         // Without names, which the lecturer may yet remove.
         ballot: choices.map(one => `${timestampOf(one)}, ${tapOf(one)}`),
+        requests: asked.map(timestampOf),
         correct: choices.indexOf(winner),
         answer: `${winner.name} wins with timestamp ${timestampOf(winner)}. ${why} Then came `
-            + `${list(others.map(one => `${one.name} ${timestampOf(one)}`))}. ${tellFirstTap(finishers)}`,
+            + `${list(finishers.slice(1).map(one => `${one.name} ${timestampOf(one)}`))}. ${tellFirstTap(finishers)}`
+            + (isVoided ? " A change of the lock group voided the open requests, which then got new timestamps." : ""),
         lookAt: "",
         try: "",
         onReveal: announce,
@@ -71,7 +87,9 @@ function stageRace(steps, lanes, nameOf, finishers) {
     // A late entry is not in the diagram, and must not change the question.
     const blocks = steps.filter(step => step.p === 0).flatMap(step => step.tell ?? []).filter(told => told.k === "ordered");
     const drawn = finishers.filter(one => blocks.some(({ token }) => token.p === one.id && token.c === one.clock));
-    const lesson = drawn.length > 1 ? questionOn(drawn) : undefined;
+    const voided = steps.flatMap(step => step.out ?? []).filter(({ m, token }) =>
+        m === "REQUEST" && lanes.includes(token.p) && !blocks.some(block => keyOf(block.token) === keyOf(token)));
+    const lesson = drawn.length > 1 ? questionOn(drawn, voided) : undefined;
     const payees = steps.flatMap(step => step.tell ?? []).flatMap(told => told.pays?.[0]?.to ?? []);
     const accounts = [...new Set([...lanes, ...payees])].slice(0, MAX_ACCOUNTS);
     const lines = [
