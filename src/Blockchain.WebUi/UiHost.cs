@@ -14,6 +14,7 @@ using Blockchain.WebUi.Nodes;
 using Blockchain.WebUi.Processes;
 using Blockchain.WebUi.Worlds;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
@@ -74,6 +75,10 @@ public sealed record UiOptions : ICheckedOptions
 public sealed class UiHost : IAsyncDisposable
 {
     private const string Document = "index.html";
+
+    // A scenario of up to 500 lines is part of its page's address.
+    private const int MaxAddressBytes = 256 << 10;
+
     private static readonly string[] Pages = ["/", "/accounts", "/chain", "/worlds", "/work"];
     private static readonly TimeSpan StopPatience = TimeSpan.FromSeconds(1);
 
@@ -110,8 +115,7 @@ public sealed class UiHost : IAsyncDisposable
         UiOptions options, Action<ILoggingBuilder>? configureLogging, CancellationToken cancel)
     {
         OptionsValidator.Check(options);
-        WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(options.Listen, UiJson.Default, StopPatience);
-        builder.Logging.ClearProviders();
+        WebApplicationBuilder builder = CreateBuilder(options.Listen);
         configureLogging?.Invoke(builder.Logging);
         AddServices(builder.Services, options);
         WebApplication app = builder.Build();
@@ -176,9 +180,7 @@ public sealed class UiHost : IAsyncDisposable
     // A separate server that has no process endpoints, so no key or header can make it act.
     private async Task StartClassroomAsync(UiOptions options, IPEndPoint listen, CancellationToken cancel)
     {
-        WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(listen, UiJson.Default, StopPatience);
-        builder.Logging.ClearProviders();
-        _classroom = builder.Build();
+        _classroom = CreateBuilder(listen).Build();
         ViewingKey key = new();
         UseGuards(_classroom);
         key.Use(_classroom);
@@ -195,6 +197,14 @@ public sealed class UiHost : IAsyncDisposable
             await DisposeAsync();
             throw WebListening.Explain(cause, isInUse: false, listen.ToString(), "--classroom");
         }
+    }
+
+    private static WebApplicationBuilder CreateBuilder(IPEndPoint listen)
+    {
+        WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(listen, UiJson.Default, StopPatience);
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Limits.MaxRequestLineSize = MaxAddressBytes);
+        builder.Logging.ClearProviders();
+        return builder;
     }
 
     private static void AddServices(IServiceCollection services, UiOptions options)

@@ -11,7 +11,7 @@ const place = p => p ? String(p) : "bank";
 const wayOf = ({ kind, from, to }) => `${kind} ${place(from)} to ${place(to)}`;
 
 /** What a line of a script says, without its comment. */
-const wordsOf = line => line.split("#")[0].trim().split(/\s+/);
+export const wordsOf = line => line.split("#")[0].trim().split(/\s+/);
 
 /** The messages of a world that can be directed, in the order in which they were sent. */
 const directed = run => run.messages
@@ -34,6 +34,16 @@ export function direct(text, run, message, end) {
     }
     lines[places[number]] = `${way} ${end}`;
     return `${lines.join("\n")}\n`;
+}
+
+/** A trace shows a loss only by a later copy's arrival, and a violation can end the run before that. */
+export function markLost(text, run) {
+    const rules = Map.groupBy(text.split("\n").map(wordsOf), words => words.slice(0, 4).join(" "));
+    for (const message of directed(run)) {
+        if (rules.get(wayOf(message))?.shift()?.at(-1) === "lost" && message.received === undefined) {
+            message.isLost = true;
+        }
+    }
 }
 
 /**

@@ -1,9 +1,11 @@
 // Plays a finished run with its caption and, for a lesson, its question. Used by the Lessons page, races and exported files.
 import { nextStop } from "./clicker.js";
-import { disabledRules } from "./delivery.js";
+import { disabledRules, markLost } from "./delivery.js";
 import { $, h, list, show } from "./dom.js";
+import { keyOf } from "./history.js";
 import { Network } from "./network.js";
 import { NodesPlayer } from "./nodes.js";
+import { drawOutcome } from "./outcome.js";
 import { Player } from "./player.js";
 import { Quiz } from "./quiz.js";
 import { Run } from "./run.js";
@@ -60,6 +62,8 @@ export function play(content, room, onMessage) {
     if (content.lesson) {
         // In a race, the students follow every one of their own messages.
         onStory = askAtThisMoment(player, content.lesson, room, !content.lanes);
+    } else if (content.script !== undefined) {
+        $("#answer").append(drawOutcome(content.lines, player instanceof Player ? player.run : undefined));
     }
     return player;
 }
@@ -127,6 +131,7 @@ function askAtThisMoment(player, lesson, room, skipsIdleSteps) {
  */
 function playClients(content, onStory, onMessage) {
     const run = Run.of(content.lines);
+    markLost(content.script ?? "", run);
     const start = startOf(run, content);
     const disabled = disabledRules(content.script ?? "");
     const onMoment = (/** @type {number} */ t) => {
@@ -148,19 +153,19 @@ function playClients(content, onStory, onMessage) {
 
 /**
  * A scenario opens at its `stop` time, or just before the first finding or entry. A violation opens at the end, unless
- * it is the answer to a lesson. A race opens before any REQUEST arrives.
+ * it is the answer to a lesson. A race opens before any REQUEST that its question names arrives.
  * @param {Run} run
  * @param {Content} content
  * @returns {number | undefined}
  */
 function startOf(run, { script, lesson, lines, lanes }) {
     if (lanes && lesson) {
-        // The recording may begin with the last messages of an earlier payment.
-        const requests = run.messages.filter(one => one.kind === "REQUEST" && one.sent !== undefined);
+        const requests = run.messages.filter(one =>
+            one.kind === "REQUEST" && one.sent !== undefined && lesson.requests?.includes(keyOf(one.token)));
         return run.stepFrom(Math.min(...requests.map(one => one.received ?? Infinity)), -1);
     }
     const first = run.notes[0]?.t ?? Math.min(...run.turns.map(turn => turn.entered ?? Infinity));
-    if (script === undefined || first === Infinity || lines.at(-1).violation && script !== lesson?.text) {
+    if (script === undefined || first === Infinity || lines.at(-1).violation && !lesson) {
         return undefined;
     }
     const [, time, unit] = /^\s*stop\s+(\d+)(ms|s)\b/m.exec(script) ?? [];

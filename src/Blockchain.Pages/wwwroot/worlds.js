@@ -1,5 +1,6 @@
 // Simulated worlds: lessons with a question each, and random worlds in which rules can be taken out. A world follows from
 // the address of the page, so that copying the address shares it.
+import { findOriginal } from "./answers.js";
 import { disabledRules, networkForm } from "./delivery.js";
 import { $, h, list, show, tellStatus } from "./dom.js";
 import { onKeys } from "./keys.js";
@@ -24,6 +25,7 @@ const RULES = {
     hold: ["a client holds a stored transfer once the account has paid elsewhere", "Otherwise, a payment that its owner has repeated from another device is made twice."],
 };
 const LAST_SEED = 1000;
+const URI_TOO_LONG = 414;
 
 /** Two who want to pay at the same time: the least in which the order of messages matters. */
 const OWN_WORLD = "clients 3\nat 0ms  1 pays 3 5.00\nat 0ms  2 pays 3 5.00\n";
@@ -70,18 +72,25 @@ async function showAddress() {
     const lesson = lessons.find(one => one.name === (query.get("lesson") ?? (query.size ? "" : lessons[0]?.name)));
     const script = query.get("script") ?? lesson?.text;
     drawChoice(query, lesson, script);
+    // After an edit, `from` has the reader's own scenario for which the answer was written.
+    const originals = [...lessons.map(one => one.text), ...query.getAll("from")];
+    const onPlay = changed => {
+        const from = findOriginal(changed, [...originals, script]);
+        go({ ...lesson && { lesson: lesson.name }, script: changed, ...from && !lessons.some(one => one.text === from) && { from } });
+    };
     try {
         if (script !== undefined) {
-            await playScript(script, lesson);
+            await playScript(script, lesson, findOriginal(script, originals) !== undefined, onPlay);
         } else {
             await playSeed(query);
         }
     } catch (fault) {
-        network?.element.toggleAttribute("inert", false);
-        show($("#story h1"), "This simulation cannot be run.");
-        show($("#quiz"));
+        player?.close();
         findRoom()?.ask();
-        show($("#story > p"), h("span", { class: "bad" }, fault.message));
+        $(".playback").replaceWith(playbackLayout());
+        show($("#story h1"), "This simulation cannot be run.");
+        show($("#story > p"), h("span", { class: "bad" }, fault.status === URI_TOO_LONG ? "The scenario is too long." : fault.message));
+        show($("#answer"), script !== undefined && drawEditor(script, onPlay));
     }
 }
 
@@ -104,19 +113,29 @@ async function simulate(address) {
     return lines;
 }
 
-/** Plays a script whose messages the reader can direct. */
-async function playScript(script, lesson) {
-    const lines = await simulate(`api/worlds/script?${new URLSearchParams({ text: script })}`);
-    const own = script !== lesson?.text && await get(`api/worlds/lesson?${new URLSearchParams({ text: script })}`);
-    const question = own.question && own.guesses.length > 0 ? { ...own, text: own.question === lesson?.question ? lesson.text : script } : lesson;
-    const title = question?.question ?? (lines.at(-1).violation ? "This scenario violates an invariant." : "Custom scenario");
-    player = play({ title, lines, script, lesson: question }, findRoom(), message => {
+/**
+ * Plays a script whose messages the reader can direct.
+ * @param isEdited Whether its question and answer were written for another run.
+ */
+async function playScript(script, lesson, isEdited, onPlay) {
+    const text = new URLSearchParams({ text: script });
+    const isLesson = script === lesson?.text;
+    const written = isLesson ? lesson : await get(`api/worlds/lesson?${text}`);
+    const lines = await simulate(`api/worlds/script?${text}`);
+    const question = isEdited ? "" : written.question;
+    const title = question || `This scenario violates ${lines.at(-1).violation ? "an" : "no"} invariant.`;
+    player = play({ title, lines, script, lesson: question && written.guesses.length > 0 ? written : undefined }, findRoom(), message => {
         $(".script")?.setAttribute("open", "");
         network.choose(message);
         network.element.scrollIntoView({ block: "nearest" });
     });
-    const tools = drawTools(script, player.run, changed => go({ ...lesson && { lesson: lesson.name }, script: changed }));
-    $("#answer").append(...lesson ? [h("details", { class: "script" }, h("summary", {}, "Edit this scenario"), tools)] : tools);
+    if (isEdited) {
+        $("#answer").append(h("div", { class: "why" },
+            written.try && h("div", {}, h("h2", {}, "Try this"), h("p", {}, written.try)),
+            h("p", {}, "The question is left out, because its answer was written for another run. To ask it about this one, rewrite the answer.")));
+    }
+    const tools = drawTools(script, player.run, onPlay);
+    $("#answer").append(...isLesson ? [h("details", { class: "script" }, h("summary", {}, "Edit this scenario"), tools)] : tools);
 }
 
 const capital = text => text[0].toUpperCase() + text.slice(1);

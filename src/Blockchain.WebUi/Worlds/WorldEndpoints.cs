@@ -98,9 +98,10 @@ internal static class WorldEndpoints
 
     /// <summary>Runs a scenario and returns the lines of its trace.</summary>
     public static IEnumerable<string> Trace(Script script, CancellationToken stop) => script.IsOpen
-        ? OpenFilm.Play(script, out _, stop).Select(happened => EventJson.Write([
+        ? OpenFilm.Play(script, out string? violation, stop).Select(happened => EventJson.Write([
             ("event", happened.Event), ("t", happened.TimeMs), ("n", happened.Node == 0 ? null : happened.Node),
-            ("text", happened.Text), .. happened.Fields]))
+            ("text", happened.Text), ("violation", happened.Event == "verdict" ? violation : null),
+            .. happened.Fields]))
         : Lines(Recorder.Play(script, stop), "soak --play FILE");
 
     private static IResult Record(SoakOptions options, CancellationToken stop) =>

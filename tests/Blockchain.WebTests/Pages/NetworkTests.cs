@@ -29,7 +29,7 @@ public sealed class NetworkTests(Chromium browser)
         await page.Locator(".message .touch").First.DispatchEventAsync("click");
         await page.GetByLabel("Arrives after").FillAsync("200");
         await page.GetByText("Set delay").ClickAsync();
-        await page.GetByText("Custom scenario").WaitForAsync();
+        await page.GetByText("This scenario violates no invariant.").WaitForAsync();
         await page.GetByLabel("out-of-order").CheckAsync();
         await page.GetByText("This scenario violates an invariant.").WaitForAsync();
 

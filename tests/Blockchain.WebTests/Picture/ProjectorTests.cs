@@ -198,7 +198,7 @@ public sealed class ProjectorTests(Chromium browser)
     {
         await using Site site = await Site.StartAsync(new UiOptions());
         await using Tab tab = await browser.OpenAsync(site.PageOf($"/worlds?{query}"));
-        await tab.Page.Locator(".guesses").WaitForAsync();
+        await tab.Page.Locator(".diagram").WaitForAsync();
 
         (await tab.Page.Locator("[name=without]:checked").EvaluateAllAsync<string>(
             "boxes => boxes.map(box => box.value).join(' ')")).Should().Be(expected);
