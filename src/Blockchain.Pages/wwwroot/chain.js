@@ -92,6 +92,7 @@ function drawStory() {
     const broken = judgement.chains.find(one => !one.holds);
     const [title, text] = change && (broken || judgement.partsAt !== null)
         ? caught(broken)
+        : change?.power === "Bank" && judgement.chains.length > 0 ? tellOmission()
         : broken ? [`${names.get(broken.holder)}'s chain is invalid.`, broken.text]
             : judgement.partsAt !== null ? ["There are two ledgers.", `They diverge at block ${judgement.partsAt}.`]
                 : judgement.chains.length === 1 ? ["There is only one replica.", "Each client keeps its own. They are compared here once clients join."]
@@ -112,6 +113,16 @@ function caught(broken) {
     return broken.fault === "BadSignature"
         ? ["The signature catches it.", `${signer} signed the amount, recipient and memo. Rehashing cannot forge that signature.`]
         : ["The replay catches it.", "Replaying the ledger with the altered block contradicts the recorded results."];
+}
+
+/** An omission that leaves the chain valid, and that no other replica contradicts. */
+function tellOmission() {
+    const witnesses = judgement.chains.filter(one => one.holder !== change.holder && one.hashes.length > change.index);
+    return witnesses.length > 0
+        ? ["The other replicas catch it.", `Without block ${change.index}, the chain is valid, and only seems to lag. But the others hold that block, `
+            + "and the two histories diverge as soon as the bank appends another."]
+        : ["No replica here can catch it.", `Without block ${change.index}, the chain is valid, and no other replica on this page has that block. `
+            + "A client that has it would notice, but this page cannot read a browser tab's replica."];
 }
 
 function drawPages() {
@@ -189,8 +200,9 @@ function describe(block) {
 
 /** Neighbours with the same hash are one cell; a hash that differs from the chain that most hold is red. */
 function drawHashes(index) {
-    const hashes = judgement.chains.map(chain => chain.hashes[index] ?? "");
-    const usual = blocks[index].hash.slice(0, hashes[0]?.length || 8);
+    const isOmitted = holder => change?.power === "Bank" && change.holder === holder && change.index === index;
+    const hashes = judgement.chains.map(chain => chain.hashes[index] ?? (isOmitted(chain.holder) ? "omitted" : ""));
+    const usual = blocks[index].hash.slice(0, 8);
     const cells = [];
     hashes.forEach((hash, i) => {
         if (i > 0 && hash === hashes[i - 1]) {
@@ -241,7 +253,16 @@ async function judge(untampered) {
     try {
         const judged = await post("api/tamper", asked);
         if (asked === change) {
+            const holders = judged.chains.map(one => one.holder);
+            const isSame = holders.join() === judgement.chains.map(one => one.holder).join();
             judgement = judged;
+            if (holders.length > 0 && !holders.includes(change.holder)) {
+                // The replica's process has stopped, so the change applies to nothing.
+                change = { ...change, holder: holders[0] };
+                drawLab();
+                return judge();
+            }
+            isSame || drawLab();
             draw();
             drawVerdict();
         }
@@ -254,6 +275,9 @@ async function judge(untampered) {
 function drawVerdict() {
     const rows = judgement.chains.map(chain => h("li", { class: !chain.holds && "bad" },
         who(chain.holder, names.get(chain.holder)), h("span", {}, chain.text)));
-    const parting = judgement.partsAt === null ? "All replicas agree." : `The replicas diverge at block ${judgement.partsAt}.`;
+    const lengths = new Set(judgement.chains.map(chain => chain.hashes.length));
+    const parting = judgement.partsAt !== null ? `The replicas diverge at block ${judgement.partsAt}.`
+        : lengths.size > 1 ? `The replicas have different lengths, and share the first ${count(Math.min(...lengths), "block")}.`
+            : judgement.chains.length > 1 ? "All replicas agree." : "There is no other replica to compare.";
     show($("#verdict"), h("h3", {}, "Result of 'blockchain verify'"), h("ul", {}, rows), h("p", {}, parting));
 }

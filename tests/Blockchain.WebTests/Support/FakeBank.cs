@@ -32,6 +32,9 @@ internal sealed class FakeBank : IAsyncDisposable
 
     public MemberDto[]? Followers { get; set; }
 
+    /// <summary>Whether it also answers as client 1, with the same blocks.</summary>
+    public bool HasReplica { get; set; }
+
     /// <param name="port">0 for a free one.</param>
     public static async Task<FakeBank> StartAsync(int port = 0)
     {
@@ -63,20 +66,26 @@ internal sealed class FakeBank : IAsyncDisposable
         return new LedgerPageDto([.. all.Skip((int)from)], all.Count, $"{head}");
     }
 
+    private MemberDto Member => new(1, HasReplica ? $"{Address}" : "http://127.0.0.1:1");
+
+    private IResult Serve(long from, HttpRequest request) => request.Headers.Accept == BlockStream.ContentType
+        ? Results.Bytes(
+            BlockStream.Write([.. Blocks.SkipLast(WithheldBlocks).Skip((int)from)]), BlockStream.ContentType)
+        : Results.Ok(Page(from));
+
     private AccountDto Account(int id) => new(id, $"client-{id}", Balance, new string('0', 130));
 
     private void Map(WebApplication app)
     {
-        app.MapGet("/members", () => TypedResults.Ok(new ViewDto(
-            2, 4, new string('0', 64), 5, [new MemberDto(1, "http://127.0.0.1:1")]) with { Followers = Followers }));
+        app.MapGet("/members", () => TypedResults.Ok(
+            new ViewDto(2, 4, new string('0', 64), 5, [Member]) with { Followers = Followers }));
         app.MapGet("/accounts/{id}", (int id) => TypedResults.Ok(Account(id)));
         app.MapGet("/accounts", () => TypedResults.Ok(Enumerable.Range(1, 200).Select(Account).ToArray()));
-        app.MapGet("/ledger", (long from, HttpRequest request) => request.Headers.Accept == BlockStream.ContentType
-            ? Results.Bytes(
-                BlockStream.Write([.. Blocks.SkipLast(WithheldBlocks).Skip((int)from)]), BlockStream.ContentType)
-            : Results.Ok(Page(from)));
+        app.MapGet("/ledger", Serve);
+        app.MapGet(ClientRoutes.Chain, Serve);
         app.MapGet("/checkpoint", () => TypedResults.Ok(WireConvert.ToDto(
-            Ledger.CheckpointAt(10), Ledger.LedgerId, SampleLedger.Public(Ledger.BankKey))));
+            Ledger.CheckpointAt(Math.Min(10, Blocks.Count - 1)), Ledger.LedgerId,
+            SampleLedger.Public(Ledger.BankKey))));
         app.MapGet("/steps", (CancellationToken cancel) => TypedResults.ServerSentEvents(FollowAsync(cancel)));
     }
 
