@@ -39,9 +39,7 @@ internal sealed class LectureEndpoints(LectureService service, IHostApplicationL
         controls.MapPost("/vote/close", () => service.Lecture.ChangeVote(votes => votes.Close()));
         controls.MapPost("/vote/again", () => service.Lecture.ChangeVote(votes => votes.AskAgain()));
         controls.MapPost("/vote/withdraw", () => service.Lecture.ChangeVote(votes => votes.Withdraw()));
-
-        // Without a byte order mark, Excel would not read it as UTF-8.
-        controls.MapGet("/votes", () => TypedResults.Text($"\ufeff{service.Lecture.VotesAsCsv()}", "text/csv"));
+        controls.MapGet("/votes", SaveVotesAsync);
         controls.MapPost("/remove/{id}", service.RemoveAsync);
         controls.MapPost("/lock", (CancellationToken cancel) => service.SetOpenAsync(isOpen: false, cancel));
         controls.MapPost("/unlock", (CancellationToken cancel) => service.SetOpenAsync(isOpen: true, cancel));
@@ -49,6 +47,15 @@ internal sealed class LectureEndpoints(LectureService service, IHostApplicationL
         // It must not stop halfway because the page was closed.
         controls.MapPost("/new", async () => TypedResults.Ok(
             new OutcomeDto($"The old ledger is in {await service.StartOverAsync(lifetime.ApplicationStopping)}.")));
+    }
+
+    private async Task<IResult> SaveVotesAsync()
+    {
+        // The bank has the latest answers to an open vote.
+        await service.SyncAsync(lifetime.ApplicationStopping);
+
+        // Without a byte order mark, Excel would not read it as UTF-8.
+        return TypedResults.Text($"\ufeff{service.Lecture.VotesAsCsv()}", "text/csv");
     }
 
     // The page reads the state as soon as it has the response. If it leaves, the bank's reply must still be read.

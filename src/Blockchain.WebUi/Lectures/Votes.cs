@@ -22,7 +22,7 @@ internal sealed class Votes
 
     public OpenVote? Open { get; private set; }
 
-    private IEnumerable<Round> Closed => _rounds.Where(round => round.Vote != Open && round.Totals.Sum() > 0);
+    private IEnumerable<Round> Answered => _rounds.Where(round => round.Totals.Sum() > 0);
 
     /// <summary>Opens a first round, unless this question is already shown, as after a reload of the page.</summary>
     public void Show(Question question)
@@ -80,14 +80,14 @@ internal sealed class Votes
 
     public VoteDto? Describe() => _shown is null ? null : new VoteDto(
         _shown, Open is not null, Open is null ? 0 : _rounds[^1].Totals.Sum(),
-        [.. Closed.Where(round => round.Vote.Question == _shown).Select(round => round.Totals)]);
+        [.. Answered.Where(each => each.Vote != Open && each.Vote.Question == _shown).Select(each => each.Totals)]);
 
     public string ToCsv()
     {
         using StringWriter csv = new();
         Tables.WriteCsv(
             csv, ["question", "round", "letter", "choice", "answers"], freeText: ["question", "choice"],
-            from asked in Closed.GroupBy(round => round.Vote.Question)
+            from asked in Answered.GroupBy(round => round.Vote.Question)
             from round in asked.Index()
             from total in round.Item.Totals.Index()
             select new[]

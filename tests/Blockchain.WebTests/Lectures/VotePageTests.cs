@@ -40,6 +40,52 @@ public sealed class VotePageTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task An_edit_takes_the_lessons_question_off_the_phones()
+    {
+        await using FakeServer bank = await FakeServer.StartAsync(
+            ClassJson.Default, app => app.MapPost(ClassRoutes.Plan, () => new ClassRoster(IsOpen: true, 0, [])));
+        await using Site site = await Site.StartAsync(new UiOptions { Lecture = new(3, () => bank.Address, null) });
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/worlds?lesson=tie"));
+        await tab.Page.GetByText("0 answers").WaitForAsync();
+        await tab.Page.GetByText("Edit this scenario").ClickAsync();
+
+        await tab.Page.RunAndWaitForResponseAsync(
+            () => tab.Page.GetByText("Drop message").ClickAsync(), "**/vote/withdraw");
+
+        (await site.GetAsync<LectureDto>("/api/class"))!.Vote.Should().BeNull();
+    }
+
+    [BrowserTheory]
+    [InlineData(true, "null", "")]
+    [InlineData(false, "null", "The vote closed before your answer arrived.")]
+    [InlineData(false, "{ ...vote, id: 2 }", "The vote closed before your answer arrived.")]
+    public async Task A_phone_says_when_its_answer_came_too_late(bool isCounted, string next, string expected)
+    {
+        await using Site site = await Site.StartAsync(new UiOptions());
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/api/lessons"));
+        await tab.Page.RouteAsync("**/page/answer", route => route.FulfillAsync(new() { Status = 204 }));
+
+        string said = await tab.Page.EvaluateAsync<string>($$"""
+            async isCounted => {
+                const { lecture } = await import("/member/class.js");
+                const { classScreen } = await import("/member/class-screen.js");
+                const vote = { id: 1, question: { text: "Who?", choices: ["a", "b"] }, choice: null };
+                const show = vote => new Promise(drawn => lecture.state = {
+                    lock: { queue: [], members: [] }, waitingFor: [], get vote() { drawn(); return vote; },
+                });
+                document.body.replaceChildren(classScreen({ name: "dana" }).element);
+                await show(vote);
+                document.querySelector(".ballot button").click();
+                await show({ ...vote, choice: 0, isCounted });
+                await show({{next}});
+                return document.querySelector("[role=alert]").textContent;
+            }
+            """, isCounted);
+
+        said.Should().Be(expected);
+    }
+
+    [BrowserFact]
     public async Task A_phone_names_its_block_only_with_its_place()
     {
         await using Site site = await Site.StartAsync(new UiOptions());

@@ -17,7 +17,6 @@ public sealed class VotesTests
         _votes.Count(new Tally(first, [2, 1]));
         _votes.Show(Question);
         _votes.Describe().Should().BeEquivalentTo(new VoteDto(Question, IsOpen: true, Answers: 3, []));
-        _votes.ToCsv().Should().NotContain("Who");
 
         _votes.Close();
         _votes.Count(new Tally(first, [3, 1]));
@@ -44,6 +43,16 @@ public sealed class VotesTests
         _votes.ToCsv().Split('\n').Should().Equal(
             "question,round,letter,choice,answers", "\"Who, then?\",1,A,'=1+1,3", "\"Who, then?\",1,B,Zoë,1",
             "\"Who, then?\",2,A,'=1+1,0", "\"Who, then?\",2,B,Zoë,4", "");
+    }
+
+    [Fact]
+    public void An_open_round_is_saved_with_its_answers_so_far_and_stays_open()
+    {
+        _votes.Show(Question);
+        _votes.Count(new Tally(_votes.Open!.Id, [2, 1]));
+
+        _votes.ToCsv().Split('\n').Skip(1).Should().Equal("\"Who, then?\",1,A,'=1+1,2", "\"Who, then?\",1,B,Zoë,1", "");
+        _votes.Describe().Should().BeEquivalentTo(new VoteDto(Question, IsOpen: true, Answers: 3, []));
     }
 
     [Fact]

@@ -67,7 +67,8 @@ export function classScreen(open) {
     const button = h("button", { class: "main", onclick: tap });
     const delay = h("select", { "aria-label": "Delay of incoming messages", onchange: setDelay },
         DELAYS_MS.map(ms => h("option", { value: ms }, ms ? `Delay ${ms / 1000} s` : "No delay")));
-    const question = ballot(answer => send("/page/answer", answer));
+    const question = ballot(answer => send("/page/answer", answer),
+        () => show(trouble, h("p", { class: "warn" }, "The vote closed before your answer arrived.")));
     const element = h("div", { class: "screen class-screen" },
         h("div", { class: "student" }, h("h1", { tabindex: -1, translate: "no" }, open.name), role, delay), question.element,
         h("div", { class: "card numbers" }, h("p", {}, "Balance", balance), h("p", {}, "Lamport clock", clock)),
