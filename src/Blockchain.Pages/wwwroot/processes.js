@@ -9,6 +9,8 @@ const MAX_CHOICES = 6;
 export class Processes extends EventTarget {
     all = [];
     canPause = false;
+    /** The number of the last payment's outcome that this page knows; undefined before it has asked. */
+    #outcome;
 
     /** Asks now and from then on; not without the key, and not where there are none. */
     async follow() {
@@ -23,11 +25,11 @@ export class Processes extends EventTarget {
         return this.all.find(one => one.number === number);
     }
 
-    /** Does something with a process: pay, kill, pause, resume or start. Tells the outcome or what went wrong. */
+    /** Does something with a process: pay, kill, pause, resume or start. Tells what went wrong. A payment ends later. */
     async act(name, verb, body) {
         try {
-            const outcome = await post(`api/processes/${encodeURIComponent(name)}/${verb}`, body);
-            this.#say(outcome?.text ?? "", false);
+            await post(`api/processes/${encodeURIComponent(name)}/${verb}`, body);
+            this.#say("", false);
         } catch (fault) {
             this.#say(fault.message, true);
         }
@@ -37,7 +39,11 @@ export class Processes extends EventTarget {
     async #look() {
         const before = JSON.stringify(this.all);
         try {
-            const { processes, canPause } = await get("api/processes");
+            const { processes, canPause, lastPayment } = await get("api/processes");
+            if (lastPayment.number > this.#outcome) {
+                this.#say(lastPayment.text, lastPayment.hasFailed);
+            }
+            this.#outcome = Math.max(this.#outcome ?? 0, lastPayment.number);
             this.all = processes;
             this.canPause = canPause;
         } catch (fault) {

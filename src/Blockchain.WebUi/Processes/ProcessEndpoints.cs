@@ -15,7 +15,11 @@ namespace Blockchain.WebUi.Processes;
 /// <summary>What the page may do.</summary>
 /// <param name="CanPause">Whether processes can be paused.</param>
 /// <param name="Processes">The processes that it may steer.</param>
-public sealed record OwnProcessesDto(bool CanPause, ProcessDto[] Processes);
+public sealed record OwnProcessesDto(bool CanPause, ProcessDto[] Processes, PaymentOutcomeDto LastPayment);
+
+/// <summary>How a payment has ended.</summary>
+/// <param name="Number">Counts the payments that have ended; 0 before the first.</param>
+public sealed record PaymentOutcomeDto(int Number, string Text, bool HasFailed);
 
 /// <summary>A process that the page may steer.</summary>
 /// <param name="Number">Its number, 0 for the bank.</param>
@@ -41,6 +45,9 @@ public sealed record OutcomeDto(string Text);
 /// <param name="feed">Hears who stands still, which nobody else can tell.</param>
 internal sealed class ProcessEndpoints(IOwnProcesses own, StepLog feed, TimeProvider time)
 {
+    private readonly Lock _gate = new();
+    private volatile PaymentOutcomeDto _lastPayment = new(0, string.Empty, HasFailed: false);
+
     /// <summary>Adds them.</summary>
     /// <param name="guard">Lets in only who has the key.</param>
     public void Map(IEndpointRouteBuilder app, RequestGuard guard)
@@ -48,15 +55,17 @@ internal sealed class ProcessEndpoints(IOwnProcesses own, StepLog feed, TimeProv
         RouteGroupBuilder actions = app.MapGroup("/api/processes").AddEndpointFilter(guard.DemandKeyAsync);
         actions.MapGet("/", () => TypedResults.Ok(new OwnProcessesDto(
             own.CanPause,
-            [.. own.All.Select(one => new ProcessDto(one.Name, one.Number, one.State) { CanStop = one.CanStop })])));
-        actions.MapPost("/{name}/pay", PayAsync);
+            [.. own.All.Select(one => new ProcessDto(one.Name, one.Number, one.State) { CanStop = one.CanStop })],
+            _lastPayment)));
+        actions.MapPost("/{name}/pay", Pay);
         actions.MapPost("/{name}/kill", (string name) => ActAsync(name, own.KillAsync));
         actions.MapPost("/{name}/pause", (string name) => SignalAsync(name, PauseAsync));
         actions.MapPost("/{name}/resume", (string name) => SignalAsync(name, ResumeAsync));
         actions.MapPost("/{name}/start", StartAsync);
     }
 
-    private async Task<IResult> PayAsync(string name, PaymentDto payment, CancellationToken cancel)
+    // A payment waits while the bank is down, and a few open requests would take all of a browser's connections.
+    private IResult Pay(string name, PaymentDto payment)
     {
         AmountFault fault = Money.Parse(payment.Amount, out Money amount);
         if (fault != AmountFault.None)
@@ -71,10 +80,24 @@ internal sealed class ProcessEndpoints(IOwnProcesses own, StepLog feed, TimeProv
             return Problems.BadRequest("a memo must be plain text on one line.");
         }
 
-        return Find(name) is null
-            ? NotOwn(name)
-            : TypedResults.Ok(new OutcomeDto(
-                await own.PayAsync(name, payment.To, amount.ToString(), memo, cancel)));
+        if (Find(name) is null)
+        {
+            return NotOwn(name);
+        }
+
+        _ = ReportAsync(own.PayAsync(name, payment.To, amount.ToString(), memo, CancellationToken.None));
+        return TypedResults.StatusCode(StatusCodes.Status202Accepted);
+    }
+
+    private async Task ReportAsync(Task<string> payment)
+    {
+        await ((Task)payment).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        string text = payment.IsCompletedSuccessfully ? await payment
+            : payment.Exception?.InnerException?.Message ?? "The payment was interrupted.";
+        lock (_gate)
+        {
+            _lastPayment = new(_lastPayment.Number + 1, text, HasFailed: !payment.IsCompletedSuccessfully);
+        }
     }
 
     private async Task<IResult> StartAsync(string name, CancellationToken cancel)

@@ -46,7 +46,7 @@ public sealed class RequestGuardTests : IAsyncLifetime
     {
         HttpResponseMessage answer = await _site.PostAsync("/api/processes/client-1/pay", Payment);
 
-        answer.StatusCode.Should().Be(HttpStatusCode.OK);
+        answer.StatusCode.Should().Be(HttpStatusCode.Accepted);
         _own.Asked.Should().Equal("client-1 pays 2.50 to 2 for 'tea'");
     }
 

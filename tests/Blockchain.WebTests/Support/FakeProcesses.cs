@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Blockchain.WebUi.Processes;
 
 namespace Blockchain.WebTests.Support;
@@ -5,17 +6,20 @@ namespace Blockchain.WebTests.Support;
 /// <summary>Keeps what the page asks for.</summary>
 internal sealed class FakeProcesses : IOwnProcesses
 {
-    public List<string> Asked { get; } = [];
+    public ConcurrentQueue<string> Asked { get; } = [];
 
-    public IReadOnlyList<OwnProcess> All { get; } =
+    /// <summary>What every payment ends with.</summary>
+    public Task<string> Outcome { get; init; } = Task.FromResult("paid.");
+
+    public IReadOnlyList<OwnProcess> All { get; init; } =
         [new OwnProcess("bank", 0, ProcessState.Running), new OwnProcess("client-1", 1, ProcessState.Running)];
 
     public bool CanPause { get; init; } = true;
 
     public Task<string> PayAsync(string name, int to, string amount, string memo, CancellationToken cancel)
     {
-        Asked.Add($"{name} pays {amount} to {to} for '{memo}'");
-        return Task.FromResult("paid.");
+        Ask($"{name} pays {amount} to {to} for '{memo}'");
+        return Outcome;
     }
 
     public Task KillAsync(string name) => Ask($"kill {name}");
@@ -28,7 +32,7 @@ internal sealed class FakeProcesses : IOwnProcesses
 
     private Task Ask(string what)
     {
-        Asked.Add(what);
+        Asked.Enqueue(what);
         return Task.CompletedTask;
     }
 }
