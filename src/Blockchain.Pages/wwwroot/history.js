@@ -41,7 +41,7 @@ const bySequence = (a, b) => a.token.c - b.token.c || a.p - b.p;
  */
 export class History {
     /** @type {Map<number, { p: number, name: string, epoch?: number, steps: any[], snapshots: any[], gaps: any[],
-     *     isRelayed?: boolean, reports: { from: number, to: number }[] }>} `reports`: when it was reporting from the stage. */
+     *     isRelayed?: boolean, isRemoved?: boolean, reports: { from: number, to: number }[] }>} `reports`: when it was reporting from the stage. */
     processes = new Map();
     /** @type {Turn[]} */
     turns = [];

@@ -31,6 +31,11 @@ export class Lanes {
             this.heading, this.list);
     }
 
+    /** Without the students whom the lecturer has removed. */
+    get #clients() {
+        return this.run.clients.filter(one => !one.isRemoved);
+    }
+
     /** A class is shown on a projector, where nobody scrolls. Simulations show every client. */
     get #limit() {
         if (this.run.relayed.length === 0) {
@@ -45,29 +50,30 @@ export class Lanes {
      */
     at(t) {
         const { run } = this;
-        const all = [...run.processes.keys()];
+        const clients = this.#clients;
+        const all = [...run.processes.values()].filter(one => !one.isRemoved).map(one => one.p);
         const stage = this.findStage();
         if (stage.length > 0) {
             return all.filter(p => p === 0 || stage.includes(p) || this.#pinned.has(p));
         }
-        if (run.clients.length <= this.#limit) {
+        if (clients.length <= this.#limit) {
             return all;
         }
         const served = run.turns.slice(0, countUntil(run.turns, t))
             .flatMap(({ p, entered }) => entered !== undefined && entered <= t ? [{ p, entered }] : [])
             .sort((a, b) => b.entered - a.entered);
-        const present = run.clients.filter(({ p }) => run.isPresent(p, t));
+        const present = clients.filter(({ p }) => run.isPresent(p, t));
         const view = run.viewAt(t);
         const members = present.filter(({ p }) => view?.members.includes(p));
         // One member whose queue is known stays in sight.
         const witness = members.filter(one => !run.isUnobserved(one.p, t)).slice(0, 1);
         // So does the client that was stopped last, with the button that starts it again.
-        const stopped = run.clients.filter(({ p }) => run.gapOf(p, t))
+        const stopped = clients.filter(({ p }) => run.gapOf(p, t))
             .sort((a, b) => run.gapOf(b.p, t).from - run.gapOf(a.p, t).from).slice(0, 1);
         // An idle tab's line would be empty, and only take room from those with arrows.
-        const idle = [...present, ...run.clients].filter(one => witness.length === 0 || !one.isRelayed);
+        const idle = [...present, ...clients].filter(one => witness.length === 0 || !one.isRelayed);
         const ranked = [served.slice(0, 2), witness, stopped, run.waitingAt(t), served, members, idle].flat();
-        const chosen = [...new Set([...this.#pinned, ...ranked.map(one => one.p)])]
+        const chosen = [...new Set([...this.#pinned, ...ranked.map(one => one.p)])].filter(p => all.includes(p))
             .slice(0, Math.max(this.#limit, this.#pinned.size + 1));
         return all.filter(p => p === 0 || chosen.includes(p));
     }
@@ -78,13 +84,14 @@ export class Lanes {
      */
     update(order, t) {
         const { run } = this;
-        this.element.hidden = order.length === run.processes.size && this.#pinned.size === 0;
+        const clients = this.#clients;
+        this.element.hidden = clients.every(({ p }) => order.includes(p) && !this.#pinned.has(p));
         if (this.element.hidden) {
             return;
         }
-        show(this.heading, `The diagram shows ${order.filter(p => p > 0).length} of ${run.clients.length} clients `
+        show(this.heading, `The diagram shows ${order.filter(p => p > 0).length} of ${clients.length} clients `
             + "and the messages between them. Select a client to keep its line.");
-        const buttons = run.clients.map(({ p, name }) => {
+        const buttons = clients.map(({ p, name }) => {
             const button = this.#buttonOf(p);
             button.setAttribute("aria-pressed", String(this.#pinned.has(p)));
             const detail = run.isPresent(p, t) ? run.balanceOf(p, t) : "away";

@@ -53,6 +53,7 @@ function follow(processes) {
     let race;
     let said = 0;
     let stage = "";
+    let delays = "";
     // A race takes the place of these.
     const parts = [...$("main").children];
     const [notice, ownRace, classRace] = [$("#notice"), $("#race"), $("#class-race")];
@@ -71,6 +72,10 @@ function follow(processes) {
     onLecture(now => {
         const renamed = run.clients.filter(one => one.name !== maskText(one.name));
         renamed.forEach(one => one.name = maskText(one.name));
+        now.students.filter(({ id }) => run.processes.has(id)).forEach(({ id, isRemoved }) => run.process(id).isRemoved = isRemoved);
+        if (delays !== (delays = now.students.map(one => one.delayMs).join())) {
+            player?.rows.drawActions();
+        }
         // A replay would stay on the lines that a new stage has replaced.
         if (renamed.length > 0 || now.race || stage !== now.stage.join()) {
             stage = now.stage.join();
@@ -105,7 +110,7 @@ function follow(processes) {
                 present: () => feed.now - lag(),
                 content: savedRun,
                 lanes: () => lecture?.stage ?? [],
-                actions: p => controls(run, processes, p),
+                actions: p => [...controls(run, processes, p), ...drawDelay(p)],
                 onMoment(t) {
                     tell(run, t);
                     tellMembers(run, t);
@@ -116,6 +121,11 @@ function follow(processes) {
             welcome($("#story"), $("#player"), run.processes.has(0));
         }
     });
+}
+
+function drawDelay(p) {
+    const delayMs = lecture?.students.find(one => one.id === p)?.delayMs;
+    return delayMs > 0 ? [h("b", { class: "delay" }, `delay ${delayMs / 1000} s`)] : [];
 }
 
 function raceButtons({ stage, students }, say) {
