@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Blockchain.Core.Bytes;
+using Blockchain.Core.Protocol.Client;
 using Blockchain.Hosting.Commands.Processes;
 using Blockchain.Infrastructure;
 using Blockchain.Infrastructure.Http;
@@ -22,12 +23,20 @@ internal abstract class DemoClient(string name) : IAsyncDisposable
     public virtual ChildProcess? Process => null;
 
     /// <summary>Waits until the bank has given it a number.</summary>
-    public async Task JoinAsync(CancellationToken cancellation)
+    /// <exception cref="CliException">The bank refuses it, or stops first.</exception>
+    public async Task JoinAsync(Action requireBank, CancellationToken cancellation)
     {
-        while (Id == 0)
+        while (await AskAsync("clock", WireJson.Default.ClockAnswer, cancellation) is var clock
+            && (Id = clock.Client) == 0)
         {
-            Id = (await AskAsync("clock", WireJson.Default.ClockAnswer, cancellation)).Client;
-            await Task.Delay(Id == 0 ? LookAgain : TimeSpan.Zero, cancellation);
+            if (clock.Phase == nameof(ClientPhase.Stopped))
+            {
+                throw new CliException(
+                    ExitCode.Failed, $"the bank has refused {name}: joining is locked, or the name is taken.");
+            }
+
+            requireBank();
+            await Task.Delay(LookAgain, cancellation);
         }
     }
 

@@ -55,10 +55,17 @@ internal sealed class DemoControl(DemoNetwork network) : IOwnProcesses
     public Task StartAsync(string name, CancellationToken cancel) => ChangeAsync(
         async () =>
         {
-            if (!All.Any(one => one.Name == name && one.State != ProcessState.Ended))
+            if (All.Any(one => one.Name == name && one.State != ProcessState.Ended))
             {
-                await (name == BankName ? network.RestartBankAsync(cancel) : network.StartClientAsync(name, cancel));
+                throw new CliException(ExitCode.Failed, $"that name is taken: {name} is already running.");
             }
+
+            if (name != BankName && await network.IsAnothersNameAsync(name, cancel))
+            {
+                throw new CliException(ExitCode.Failed, "that name is taken. Choose another.");
+            }
+
+            await (name == BankName ? network.RestartBankAsync(cancel) : network.StartClientAsync(name, cancel));
         },
         cancel);
 

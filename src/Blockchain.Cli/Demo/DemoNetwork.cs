@@ -3,6 +3,9 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using Blockchain.Bank.Web;
+using Blockchain.Cli.Ledgers;
+using Blockchain.Client.AccountPage;
+using Blockchain.Client.Files;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol.Client;
@@ -12,6 +15,7 @@ using Blockchain.Hosting.Http;
 using Blockchain.Infrastructure;
 using Blockchain.Infrastructure.Files;
 using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Keys;
 
 namespace Blockchain.Cli.Demo;
 
@@ -117,7 +121,8 @@ internal sealed class DemoNetwork : IAsyncDisposable
     /// <summary>Starts a client, or one that has ended again: it has its account and its chain.</summary>
     public async Task StartClientAsync(string name, CancellationToken cancellation)
     {
-        if (_clients.Find(client => client.Name == name) is { } ended)
+        DemoClient? ended = _clients.Find(client => client.Name == name);
+        if (ended is not null)
         {
             _clients = _clients.Remove(ended);
             await ended.DisposeAsync();
@@ -127,8 +132,38 @@ internal sealed class DemoNetwork : IAsyncDisposable
             ? LaunchHere(name, prompt)
             : LaunchChild(name);
         _clients = _clients.Add(client);
-        await client.JoinAsync(cancellation);
+        try
+        {
+            await client.JoinAsync(RequireBank, cancellation);
+        }
+        catch (CliException) when (ended is null)
+        {
+            _clients = _clients.Remove(client);
+            await client.DisposeAsync();
+            throw;
+        }
     }
+
+    /// <summary>Whether the bank has an account of this name whose key is not in this network's folder.</summary>
+    public async Task<bool> IsAnothersNameAsync(string name, CancellationToken cancellation)
+    {
+        if (HasAccount(_options.Data, name))
+        {
+            return false;
+        }
+
+        RequireBank();
+        ReadAccess access = await KnownBanks.FindAccessAsync(Bank, new DataFolders(_options.Data), cancellation);
+        using KeyPair? key = access.Key;
+        using IBankApi bank = access.Bank();
+        return Array.Exists(
+            await bank.GetAccountsAsync(cancellation),
+            account => account.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+    }
+
+    /// <summary>A client that the bank has refused leaves a folder, but has no account.</summary>
+    public static bool HasAccount(string data, string name) =>
+        LocalAccounts.Read(ClientFolder.PathOf(data, name)) is { Id: > 0 };
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -145,6 +180,14 @@ internal sealed class DemoNetwork : IAsyncDisposable
         {
             await _bank.DisposeAsync();
             _bank = null;
+        }
+    }
+
+    private void RequireBank()
+    {
+        if (BankProcess.HasEnded || BankProcess.IsPaused)
+        {
+            throw new CliException(ExitCode.Failed, "a new client needs the bank, which is not running.");
         }
     }
 

@@ -3,6 +3,7 @@ using System.Net;
 using Blockchain.Bank.Web;
 using Blockchain.Cli.Demo;
 using Blockchain.Cli.Ledgers;
+using Blockchain.Client.AccountPage;
 using Blockchain.Core.Ledger;
 using Blockchain.Hosting.Commands;
 using Blockchain.Hosting.Commands.Settings;
@@ -31,6 +32,10 @@ public static class UiVerb
         "--bank",
         "The bank to observe. If omitted and none is running, a bank and three clients are started.",
         "URL", "http://127.0.0.1:8000", Texts.Url);
+
+    private static readonly Setting<int> Port = new(
+        "--port", "Start a bank on this port, even if another is running. If the default is in use, the next free one.",
+        "PORT", "8000", Texts.Port);
 
     private static readonly Setting<IPEndPoint> Listen = new(
         "--listen", "Loopback address and port of the web UI. If the default is in use, a free port.", "ADDRESS",
@@ -75,8 +80,8 @@ public static class UiVerb
             + "blockchain ui --open steps.jsonl\nblockchain ui --node http://127.0.0.1:8100\n"
             + "blockchain ui --allow-remote --join",
         [
-            Bank.Option, Node.Option, Listen.Option, Open.Option, Record.Option, AllowRemote, Classroom.Option,
-            .. JoinSettings.Symbols, ExportLessons.Option, ExportClient.Option, Data.Option, NoBrowser,
+            Bank.Option, Port.Option, Node.Option, Listen.Option, Open.Option, Record.Option, AllowRemote,
+            Classroom.Option, .. JoinSettings.Symbols, ExportLessons.Option, ExportClient.Option, Data.Option, NoBrowser,
         ],
         RunAsync);
 
@@ -99,6 +104,7 @@ public static class UiVerb
         string? client = settings.Read(ExportClient);
         string? site = settings.Read(ExportLessons);
         DataFolders data = DataFolders.Find(settings.Read(Data));
+        int port = settings.Read(Port);
         bool isFixed = settings.IsGiven(Listen);
         bool isBrowserWanted = !settings.Read(NoBrowser) && Prompting.IsTerminal;
         settings.ThrowIfFaulty();
@@ -119,7 +125,7 @@ public static class UiVerb
             : open is not null ? PageOf(open)
             : settings.IsGiven(Node) ? "work" : string.Empty;
         bool isTold = (open is not null && web is null) || settings.IsGiven(Bank) || settings.IsGiven(Node);
-        bool hasOwnLedger = web is not null && !isTold && settings.IsGiven(Data);
+        bool hasOwnLedger = settings.IsGiven(Port) || (web is not null && !isTold && settings.IsGiven(Data));
         if (!hasOwnLedger && await WatchedBank.FindAsync(options, isTold, data, context.Stopping) is { } watching)
         {
             using KeyPair? key = watching.Key;
@@ -131,7 +137,7 @@ public static class UiVerb
             (hasOwnLedger ? "Starting a bank" : $"No bank is running at {options.Bank}; starting one")
                 + $" with clients. The ledger is kept in {data.Picture} and resumes next time; "
                 + $"{(web is null ? "'fresh'" : "New class")} starts over.");
-        DemoOptions demo = new(data.Picture, NamesIn(new(data.Picture)), Deposit, Pace, Pace, options.Bank.Port, false);
+        DemoOptions demo = new(data.Picture, NamesIn(data.Picture), Deposit, Pace, Pace, port, settings.IsGiven(Port));
         await using DemoNetwork network =
             await DemoNetwork.StartAsync(demo with { Web = web }, Console.Out.WriteLine, context.Stopping);
         return await ServeAsync(WithOwn(options, network, data, web), page, isFixed, isBrowserWanted, context);
@@ -158,6 +164,11 @@ public static class UiVerb
         if (settings.IsGiven(Classroom) && !settings.Read(AllowRemote))
         {
             settings.Fault("--classroom requires --allow-remote.");
+        }
+
+        if (settings.IsGiven(Port) && (settings.IsGiven(Bank) || isRecording || settings.IsGiven(ExportLessons)))
+        {
+            settings.Fault("--port starts a bank, and cannot be combined with --bank, a trace or --export-lessons.");
         }
 
         bool hasOtherJob = settings.IsGiven(Open) || settings.IsGiven(ExportLessons);
@@ -208,13 +219,8 @@ public static class UiVerb
     }
 
     /// <summary>Whoever took part before does so again.</summary>
-    private static string[] NamesIn(DataFolders folders)
-    {
-        IEnumerable<string> known = Directory.Exists(folders.Clients)
-            ? Directory.GetDirectories(folders.Clients).Select(folder => Path.GetFileName(folder)).Order()
-            : [];
-        return [.. Names.Union(known)];
-    }
+    private static string[] NamesIn(string data) =>
+        [.. Names.Union(LocalAccounts.In(data).Where(name => DemoNetwork.HasAccount(data, name)))];
 
     /// <summary>A world follows from its address; a script is written into it.</summary>
     private static string PageOf(string open) =>

@@ -16,6 +16,7 @@ public sealed class LectureTests
     [InlineData("--web-class 30", "require --join")]
     [InlineData("--allow-remote --join --export-lessons site", "--join cannot be combined")]
     [InlineData("--allow-remote --join --open steps.jsonl", "--join cannot be combined")]
+    [InlineData("--port 0 --bank http://127.0.0.1:1", "--port starts a bank")]
     [InlineData("--export-client site", "--export-client requires --bank")]
     [InlineData("--export-client site --export-lessons site", "--export-client cannot be combined")]
     public async Task An_option_that_would_have_no_effect_is_refused(string options, string error)
