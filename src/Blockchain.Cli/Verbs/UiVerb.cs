@@ -81,7 +81,8 @@ public static class UiVerb
             + "blockchain ui --allow-remote --join",
         [
             Bank.Option, Port.Option, Node.Option, Listen.Option, Open.Option, Record.Option, AllowRemote,
-            Classroom.Option, .. JoinSettings.Symbols, ExportLessons.Option, ExportClient.Option, Data.Option, NoBrowser,
+            Classroom.Option, .. JoinSettings.Symbols, ExportLessons.Option, ExportClient.Option, Data.Option,
+            NoBrowser,
         ],
         RunAsync);
 

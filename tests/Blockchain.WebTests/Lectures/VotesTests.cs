@@ -51,7 +51,8 @@ public sealed class VotesTests
         _votes.Show(Question);
         _votes.Count(new Tally(_votes.Open!.Id, [2, 1]));
 
-        _votes.ToCsv().Split('\n').Skip(1).Should().Equal("\"Who, then?\",1,A,'=1+1,2", "\"Who, then?\",1,B,Zoë,1", "");
+        _votes.ToCsv().Split('\n').Skip(1).Should().Equal(
+            "\"Who, then?\",1,A,'=1+1,2", "\"Who, then?\",1,B,Zoë,1", "");
         _votes.Describe().Should().BeEquivalentTo(new VoteDto(Question, IsOpen: true, Answers: 3, []));
     }
 
