@@ -32,5 +32,6 @@ public sealed class LivePageTests(Chromium browser)
         await Assertions.Expect(tab.Page.Locator("[data-process='2']")).ToHaveCountAsync(0);
         await Assertions.Expect(tab.Page.Locator(".heads [data-process='3']")).ToHaveCountAsync(1);
         await Assertions.Expect(tab.Page.Locator(".roster")).ToBeHiddenAsync();
+        tab.Complaints.Should().BeEmpty();
     }
 }

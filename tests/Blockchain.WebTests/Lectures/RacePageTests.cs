@@ -4,7 +4,6 @@ using Blockchain.Simulator.Worlds;
 using Blockchain.WebTests.Support;
 using Blockchain.WebUi;
 using Blockchain.WebUi.Worlds;
-using Microsoft.Playwright;
 
 namespace Blockchain.WebTests.Lectures;
 
