@@ -2,7 +2,6 @@ using Blockchain.Client.Application;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
 using Blockchain.Infrastructure;
 using Blockchain.Infrastructure.Errors;
 using Blockchain.Infrastructure.Text;
