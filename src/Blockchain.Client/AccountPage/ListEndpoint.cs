@@ -49,8 +49,10 @@ internal static class ListEndpoint
             return ApiResponse.Ok(unread with { Conflicts = conflicts.ConvertAll(conflict => conflict.Text) });
         }
 
-        if (await DescribeHeldAsync(list, op) is { } held)
+        if (await CountHeldAsync(list.Rows, op) is > 0 and var count)
         {
+            string held = $"Overview holds {RowFilter.Count(count)} of this list for review. Cancel those there, and "
+                + "check this file again, with the same keys or name. Then only what is missing is paid.";
             return ApiResponse.Ok(unread with { Errors = [held] });
         }
 
@@ -93,19 +95,15 @@ internal static class ListEndpoint
             order.DryRun ? await MarkTwinsAsync(answer, result.Plan, order.IsCollection, op) : answer);
     }
 
-    // The planner would refuse each of these rows in a command's words.
-    private static async Task<string?> DescribeHeldAsync(TransferList list, Operation op)
+    /// <summary>Counts the rows whose transfers are held. The planner would refuse each in a command's words.</summary>
+    public static async Task<int> CountHeldAsync(IEnumerable<BatchRow> rows, Operation op)
     {
         HashSet<string?> keys =
         [
             .. (await op.Queries.UnsettledAsync()).Held.Where(each => each.IsHeld)
                 .Select(each => each.Transfer.PaymentKey),
         ];
-        int count = list.Rows.Count(row => keys.Contains(row.Order?.Key));
-        return count == 0
-            ? null
-            : $"Overview holds {RowFilter.Count(count)} of this list for review. Cancel those there, and "
-                + "check this file again, with the same keys or name. Then only what is missing is paid.";
+        return rows.Count(row => keys.Contains(row.Order?.Key));
     }
 
     private static async Task<ListAnswer> MarkTwinsAsync(ListAnswer answer, BatchPlan plan, bool collect, Operation op)

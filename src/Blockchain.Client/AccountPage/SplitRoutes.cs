@@ -38,6 +38,13 @@ internal static class SplitRoutes
         return await host.Application.AnswerAsync(Requirement.List.OrDryRun(split.DryRun), request, async op =>
         {
             BatchRow[] rows = await new Splits(op.Session).PlanAsync(name, memo, all);
+            if (await ListEndpoint.CountHeldAsync(rows, op) > 0)
+            {
+                const string Held = "Overview holds shares of this split for review. If you have split this bill on "
+                    + "another device, cancel them there, and then drop this split.";
+                return ApiResponse.Ok(new ListAnswer([Held], [], [], "0.00", []));
+            }
+
             BatchOrder order = new(rows) { IsCollection = true, DryRun = split.DryRun };
             return await ListEndpoint.AnswerAsync(order, [], request, op, static answer => answer);
         });

@@ -38,7 +38,9 @@ internal sealed partial class Splits(IClientSession session)
                 return new(index + 1, null, Rejection.NoSuchAccount(share.Payer).Summary);
             }
 
+            // A file whose list has this name has asked the payer under a numbered key.
             string key = $"{name}:{payer.Name}";
+            key = keys.FindLatest($"{key}:1") is null ? key : $"{key}:1";
             if (!TransferOrder.TryCreate($"{payer.Id}", share.Amount, memo, key, out var order, out var invalid))
             {
                 return new(index + 1, null, invalid.Summary);

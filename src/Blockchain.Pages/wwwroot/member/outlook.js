@@ -67,7 +67,7 @@ export function heldOutlook({ entry, canSend, isPaid }) {
         return "You have already paid this from another device. Cancel this copy; that payment stays.";
     }
     if (canSend) {
-        return "Since you entered this, your account has paid from another device or was restored here, so it may not "
+        return "Since you entered this, your account has been used on another device or restored here, so it may not "
             + "be due anymore. It is sent only if you send it.";
     }
     return entry.canCancel

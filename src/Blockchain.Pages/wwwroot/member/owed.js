@@ -133,7 +133,12 @@ function decisionScreen([label, route, effect], row) {
 /** The review of forgiving all that is unpaid of a split. @param {OwedRow[]} rows */
 function forgiveAllScreen(rows) {
     async function confirm() {
-        await Promise.all(rows.map(row => post("/owed/forgive", { row: row.key })));
+        // A share may have been paid since this screen was drawn.
+        await Promise.all(rows.map(({ key }) => post("/owed/forgive", { row: key }).catch(async error => {
+            if ((await get("/owed")).owed.some((/** @type {OwedRow} */ each) => each.key === key)) {
+                throw error;
+            }
+        })));
         lastResult = "Each share leaves this list when the bank has recorded that you forgave it.";
         location.replace("#/owed");
     }

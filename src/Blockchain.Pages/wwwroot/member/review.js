@@ -108,7 +108,7 @@ function describeTwin({ other, amount: sum, block, unixMs, isUnanswered }) {
         return `You already confirmed ${order} on ${when(unixMs)}. That one may still go through.`;
     }
     const debit = other ? "sent this amount to this account" : "withdrew this amount";
-    const done = sum.startsWith("-") ? debit : "received this amount from this account";
+    const done = sum.startsWith("-") ? debit : "received this amount from this account, or asked for it,";
     return `You already ${done} on ${when(unixMs)}.${block === null ? " That one is still pending or held." : ""}`;
 }
 

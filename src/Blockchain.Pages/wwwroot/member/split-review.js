@@ -43,7 +43,10 @@ export async function splitReviewScreen({ account, verified }, name) {
     }
 
     const confirm = async () => {
-        const before = stored();
+        const before = findSplit(account, name);
+        if (before?.memo !== memo || JSON.stringify(before.shares) !== JSON.stringify(shares)) {
+            throw new Error("this split was changed in another tab. Reload the page.");
+        }
         saveSplit(account, { ...draft, sentMs: before.sentMs ?? Date.now(), isUnseen: true });
         hasConfirmed = true;
         const done = await run(false).catch(error => {
@@ -52,8 +55,8 @@ export async function splitReviewScreen({ account, verified }, name) {
                     + "here is safe: nobody is asked twice.");
             }
 
-            // Whoever has left this screen learns of the failure from Overview.
-            if (content.isConnected) {
+            // After an outage, or once this screen is left, Overview keeps the reminder.
+            if (content.isConnected && !error.isOutage) {
                 saveSplit(account, before);
             }
             throw error;
@@ -74,7 +77,8 @@ export async function splitReviewScreen({ account, verified }, name) {
             saveSplit(account, { ...stored(), isUnseen: false });
         }
         const change = !isUnseen ? !isRepeat && link(`#/split/${name}`, "Change")
-            : !isDone && !isPending && !hasConfirmed && h("button", { type: "button", onclick: finish }, "Drop it");
+            : !isDone && !isPending && (!hasConfirmed || errors.length > 0)
+                && h("button", { type: "button", onclick: finish }, "Drop it");
         const changed = rows.filter(row => row.amount !== shares[row.line - 1].amount).length;
         const twins = name.startsWith("split-") ? rows.filter(row => row.isTwin).length : 0;
         const problems = [...errors, ...warnings];

@@ -61,10 +61,15 @@ function peopleList(parties, chosen) {
     return { element, rows, everyone };
 }
 
-/** A second charge would be taken for the first. @param {string} month Empty for a bill. @param {string} memo */
-async function checkDues(month, memo) {
-    const [earlier] = month ? await get(address("/page/asked", { name: `dues-${month}` })) : [];
-    if (earlier && earlier.memo !== memo) {
+/** A second charge would be taken for the first.
+ * @param {import("./types.js").Account} account @param {string} month @param {string} purpose */
+async function checkDues(account, month, purpose) {
+    const name = `dues-${month}`;
+    if (findSplit(account, name)?.isUnseen) {
+        throw new Error("you have confirmed this month's dues before. First see on Overview what happened to them.");
+    }
+    const [earlier] = await get(address("/page/asked", { name }));
+    if (earlier && ![purpose, `${purpose} ${month}`].includes(earlier.memo)) {
         throw new Error(`you have already asked for this month's dues, as "${earlier.memo}". To add members, use the `
             + 'same words. For another charge, untick "These are monthly dues".');
     }
@@ -109,7 +114,9 @@ function splitForm({ account }, parties, start, edited) {
         const [purpose, period] = [memo.value.trim(), dues.checked ? month.value : ""];
         const text = `${purpose} ${period}`.trim();
         await send(address("/page/request/check", { amount: amountIn(total), memo: text }));
-        await checkDues(period, text);
+        if (period) {
+            await checkDues(account, period, purpose);
+        }
         const { ticked, shares, fault } = update();
         const asked = ticked.map((row, i) => ({ payer: row.party.name, amount: money(shares[i]) }))
             .filter((share, i) => share.payer !== account.owner.name && shares[i] > 0n);

@@ -18,7 +18,7 @@ const RECENT_BLOCKS = 4096;
  * @param {Open} open @param {Original} original @param {number} enteredMs @param {number} verified The blocks then. */
 async function findTwin({ account }, { id, name, amount }, enteredMs, verified) {
     /** @param {Entry} entry */
-    const isTwin = entry => entry.id !== id && entry.amount === amount && !entry.reason
+    const isTwin = entry => entry.id !== id && entry.amount === amount && (!entry.reason || entry.isClaim)
         && `-${entry.refunded}` !== amount
         && (name ? entry.other?.name === name : entry.kind === "WITHDRAWAL");
     /** @param {Entry} entry */

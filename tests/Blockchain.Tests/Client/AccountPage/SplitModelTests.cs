@@ -51,10 +51,28 @@ public sealed class SplitModelTests
         RunningState phone = (await home.VisitAsync(home.Phone)).Running!;
 
         (phone.Account!.HeldCount, phone.Owed!.OwedCount).Should().Be((1, 1));
+        ((ListAnswer)(await SplitAsync(home.Phone, 1))!).Errors.Should().ContainMatch("Overview holds shares*");
 
-        static Task SplitAsync(PageDevice device, int id) => device.CallAsync(
+        static Task<object?> SplitAsync(PageDevice device, int id) => device.CallAsync(
             "POST /page/split",
             new { name = $"split-{id:x16}", memo = "Tea", shares = new[] { new { payer = "omar", amount = "3" } } });
+    }
+
+    [Slow]
+    [Fact]
+    public async Task Dues_that_a_file_has_asked_for_under_the_same_name_are_not_asked_for_again()
+    {
+        await using Household home = await Household.StartAsync();
+        await home.VisitAsync(home.Phone);
+        await home.Phone.CallAsync(
+            "POST /collections", new { payer = "omar", amount = "3", key = "dues-2027-01:omar:1" });
+        await home.Phone.RestAsync();
+
+        await home.Phone.CallAsync(
+            "POST /page/split",
+            new { name = "dues-2027-01", memo = "Dues", shares = new[] { new { payer = "omar", amount = "3" } } });
+
+        (await home.Phone.RestAsync()).Running!.Owed!.OwedTotal.Should().Be("3.00");
     }
 
     private sealed class Share(Member collector, Member payer, string name, decimal amount)

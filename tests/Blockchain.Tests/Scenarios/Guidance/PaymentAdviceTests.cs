@@ -139,7 +139,8 @@ public sealed class PaymentAdviceTests
         await club.RunAsync("ben", "allow ann 50");
         await club.Site.AdminAsync("suspend", "ben");
         await SmallNetwork.UntilAsync(club["ann"], process => !process.Ledger.IsMember(2));
-        (await club.RunAsync("ann", collect, exit: 1)).Should().Contain("ben still owes 3.00: the account is suspended");
+        (await club.RunAsync("ann", collect, exit: 1)).Should()
+            .Contain("ben still owes 3.00: the account is suspended");
 
         await club.Site.AdminAsync("resume", "ben");
         await club.RunAsync("ann", $"collect --owed; {collect}; collect --owed --strict");
