@@ -94,7 +94,9 @@ internal sealed partial class ExportedGradebook
     public int Write(string path)
     {
         using StreamWriter file = LabGradeFile.Create(path);
-        file.Write(string.Concat(_records.Select(Filled)));
+
+        // Any other student's row would undo the grading done since the export.
+        file.Write(string.Concat(_records.Except(Students.Except(_grades.Keys)).Select(Filled)));
         return _grades.Keys.DistinctBy(row => _submissionOf[row]).Count();
     }
 

@@ -26,13 +26,12 @@ public sealed class LabGradebookTests : IDisposable
     public void Dispose() => _data.Dispose();
 
     [Theory]
-    [InlineData(LabOnly + "\"Ng, \"\"Al\"\"\",11, A ,§\nBo,111,A,\n", "lab", "7.5")]
+    [InlineData(LabOnly + "\"Ng, \"\"Al\"\"\",11, A ,§\n", "lab", "7.5")]
     [InlineData("LastName;FirstName;ID;Lab (8)\nPoints Possible;;;2,50\nNg;Äl;11;§", "Lab", "\"1,88\"")]
     [InlineData(Moodle + "\"Participant 11\",\"Al\n\",§,100.00,\"a\n\nb\"\n", null, "75")]
     [InlineData("ID,Name,Bewertung,Bestwertung\nTeilnehmer/in11,Al,§,\"10,00\"\n", "Bewertung", "\"7,5\"")]
-    [InlineData("Identifiant,Nom,Note,Note maximale\nParticipant11,Al,§,20\nP2,Points Possible,,20\n", "Note", "15")]
+    [InlineData("Identifiant,Nom,Note,Note maximale\nParticipant11,Al,§,20\n", "Note", "15")]
     [InlineData("Status,Grade,Maximum grade,Full name,Identifier\nLate,§,20,Al,Participant 11\n", null, "15")]
-    [InlineData(LabOnly + "Al,11,A,EX\n", "Lab", "")]
     public void Only_the_grade_changes_and_it_is_scaled_to_the_maximum(string sheet, string? column, string grade)
     {
         Submission student = new("Al", "") { Id = "11" };
@@ -42,6 +41,13 @@ public sealed class LabGradebookTests : IDisposable
         }
     }
 
+    [Theory]
+    [InlineData(LabOnly, "Al,11,A,EX\nBo,111,A,\n", "Lab", "")]
+    [InlineData(LabOnly, "Bo,111,A,\nAl,11,A,\nCy,1,A,3\n", "Lab", "Al,11,A,7.5\n")]
+    [InlineData("Identifiant,Nom,Note,Maximum\n", "P11,Al,,20\nP2,Points Possible,,20\n", "Note", "P11,Al,15,20\n")]
+    public void Only_graded_students_are_in_the_copy(string headings, string rows, string column, string kept) =>
+        Fill(headings + rows, column, new("Al", "") { Id = "11" }).Should().Be(headings + kept);
+
     [Fact]
     public void Canvas_gets_no_other_assignment_or_notes() => Fill(
         "Student,Lab (7),ID,SIS Login ID,Section,Notes,Lab (8),Total\nPoints Possible,5,,,,,40,(read only)\n"
@@ -50,26 +56,27 @@ public sealed class LabGradebookTests : IDisposable
         .Should().Be("Student,ID,SIS Login ID,Section,Lab (8)\nPoints Possible,,,,40\nAl,11,al,A,30\n");
 
     [Theory]
-    [InlineData("", "7.5")]
-    [InlineData("0.00", "0.00")]
-    public void A_guessed_column_keeps_its_grades(string earlier, string grade) =>
+    [InlineData("", "Al,11,A,7.5\n")]
+    [InlineData("0.00", "")]
+    public void A_guessed_column_keeps_its_grades(string earlier, string row) =>
         Fill($"{LabOnly}Al,11,A,{earlier}\n", null, new Submission("al", "") { Id = "11" })
-            .Should().Be($"{LabOnly}Al,11,A,{grade}\n");
+            .Should().Be(LabOnly + row);
 
     [Theory]
-    [InlineData("Red 1 A", "12", "|30|30")]
-    [InlineData("Red 1 A", "13", "|30|30")]
-    [InlineData("R&D", "", "30||")]
-    [InlineData("Red 1 A-Cy Ash", "13", "|30|")]
-    [InlineData("Red 1 A-Participant", "13", "|30|")]
-    [InlineData("Ramp;D", "13", "30||")]
-    public void A_team_s_grade_goes_to_its_members(string name, string id, string grades)
+    [InlineData("Red 1 A", "12", new[] { 1, 2 })]
+    [InlineData("Red 1 A", "13", new[] { 1, 2 })]
+    [InlineData("R&D", "", new[] { 0 })]
+    [InlineData("Red 1 A-Cy Ash", "13", new[] { 1 })]
+    [InlineData("Red 1 A-Participant", "13", new[] { 1 })]
+    [InlineData("Ramp;D", "13", new[] { 0 })]
+    public void A_team_s_grade_goes_to_its_members(string name, string id, int[] rows)
     {
         foreach (string headings in (string[])[TeamHeadings, "ID,Name,Gruppe,Bewertung,Bestwertung\n"])
         {
             string filled = Fill(headings + Teams, headings.Split(',')[3], new Submission(name, "") { Id = id });
 
-            string.Join('|', filled.Trim().Split('\n')[1..].Select(row => row.Split(',')[3])).Should().Be(grades);
+            filled.Trim().Split('\n')[1..].Should()
+                .Equal(rows.Select(at => Teams.Split('\n')[at].Replace(",,", ",30,")));
         }
     }
 
@@ -111,7 +118,7 @@ public sealed class LabGradebookTests : IDisposable
         {
             File.Delete(_data.Sub(Import));
             await GradeAsync(remedy[0], remedy[1..]);
-            File.ReadAllText(_data.Sub(Import)).Should().ContainAll("Ann Adams,0,", "Bob Baker,,");
+            File.ReadAllText(_data.Sub(Import)).Should().Contain("Ann Adams,0,").And.NotContain("Bob Baker");
         }
     }
 
@@ -179,8 +186,7 @@ public sealed class LabGradebookTests : IDisposable
         result.Output.Should().ContainAll(
             "15 points count as 10.00", "bo has '9.00', which a grade replaces", "(Di, 14) has no submission",
             "2 of 3 submissions");
-        File.ReadAllText(_data.Sub("grades-import.csv")).Should()
-            .Be(LabOnly + "Al,11,A,10\nBo,12,A,0\nCy,13,A,\nDi,14,A,\n");
+        File.ReadAllText(_data.Sub("grades-import.csv")).Should().Be(LabOnly + "Al,11,A,10\nBo,12,A,0\n");
         File.ReadAllLines(_data.Sub("grades.csv"))[1].Should().Be("al,15,15,15,,al,11");
     }
 

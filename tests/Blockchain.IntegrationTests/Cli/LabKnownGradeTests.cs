@@ -74,11 +74,11 @@ public sealed class LabKnownGradeTests : IDisposable
             result.ExitCode.Should().Be(1, result.ToString());
             result.Lines.Should().ContainMatch("ann_1_5_node.sh*-  NOT GRADED");
             Row("ann").Should().MatchRegex("^ann_1_5_node.sh,,,15,\"NOT GRADED: .* add --accept-timeouts");
-            File.ReadAllText(_data.Sub("grades-import.csv")).Should().Be(Sheet);
+            File.ReadAllText(_data.Sub("grades-import.csv")).Should().NotContain("Ann");
 
             (await GradeAsync("class", [.. options, "--accept-timeouts"])).ExitCode.Should().Be(0);
             Row("ann").Should().StartWith("ann_1_5_node.sh,0,0,15,");
-            File.ReadAllText(_data.Sub("grades-import.csv")).Should().Contain("Ann,1,A,0\nBob,2,A,\n");
+            File.ReadAllText(_data.Sub("grades-import.csv")).Should().EndWith("15\nAnn,1,A,0\n");
         }
     }
 
@@ -160,6 +160,7 @@ public sealed class LabKnownGradeTests : IDisposable
         File.ReadAllText(_data.Sub("grades (2).csv")).Should().Be("the teacher's own");
         File.ReadAllText(_data.Sub("grades (3).csv")).Should().Be(grades).And.Contain("\nann_1");
         File.ReadAllText(_data.Sub("grades-import (2).csv")).Should().Be(import).And.Contain("Ann,1,A,0");
+        File.ReadAllText(_data.Sub("grades-import.csv")).Should().Contain("Bob,2,A,0").And.NotContain("Ann");
         Row("bob").Should().Contain(",0,0,15,");
     }
 
