@@ -10,11 +10,13 @@ const directivesOf = text => text.split(/[\r\n]/).map(wordsOf).filter(([name]) =
 /** @param {string} text */
 const runOf = text => JSON.stringify(directivesOf(text).filter(([name]) => !PRESENTATION.includes(name)));
 
-/** The explanation, or else the question with its correct choice. Empty if there is neither. @param {string} text */
-function answerOf(text) {
-    const read = (/** @type {string} */ wanted) =>
-        directivesOf(text).flatMap(([name, ...words]) => name === wanted ? words : []).join(" ");
-    return read("answer") || read("correct") && `${read("question")}\n${read("correct")}`;
+/** Whether a scenario keeps another's explanation or, having none, its question and correct choice.
+ * @param {string} text @param {string} other */
+function keepsAnswer(text, other) {
+    const read = (/** @type {string} */ source, /** @type {string} */ wanted) =>
+        directivesOf(source).flatMap(([name, ...words]) => name === wanted ? words : []).join(" ");
+    const keeps = (/** @type {string} */ name) => read(text, name) !== "" && read(text, name) === read(other, name);
+    return read(text, "answer") ? keeps("answer") : keeps("correct") && read(text, "question") === read(other, "question");
 }
 
 /**
@@ -23,6 +25,6 @@ function answerOf(text) {
  * @param {string[]} originals The scenarios from which it may have been edited.
  */
 export function findOriginal(text, originals) {
-    const original = originals.find(one => answerOf(one) !== "" && answerOf(one) === answerOf(text));
+    const original = originals.find(one => keepsAnswer(text, one));
     return original !== undefined && runOf(original) !== runOf(text) ? original : undefined;
 }

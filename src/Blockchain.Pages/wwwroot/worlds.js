@@ -132,7 +132,7 @@ async function playScript(script, lesson, isEdited, onPlay) {
     if (isEdited) {
         $("#answer").append(h("div", { class: "why" },
             written.try && h("div", {}, h("h2", {}, "Try this"), h("p", {}, written.try)),
-            h("p", {}, "The question is left out, because its answer was written for another run. To ask it about this one, rewrite the answer.")));
+            h("p", {}, "The question is left out, because its answer was written for another run. To ask it about this one, check the correct choice and rewrite the answer.")));
     }
     const tools = drawTools(script, player.run, onPlay);
     $("#answer").append(...isLesson ? [h("details", { class: "script" }, h("summary", {}, "Edit this scenario"), tools)] : tools);

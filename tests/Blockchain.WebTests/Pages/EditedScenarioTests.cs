@@ -99,7 +99,8 @@ public sealed class EditedScenarioTests(Chromium browser)
         string edited = $"{Own}at 0ms 2 pays 1 1.00\n";
         (string Text, int Choices)[] steps =
         [
-            (edited, 0), ($"{edited}disk 9ms", 0), (Own, 2), (edited, 0), (edited.Replace("Only", "Also"), 2),
+            (edited, 0), ($"{edited}disk 9ms", 0), (Own, 2), (edited.Replace("answer", "#"), 0),
+            (edited, 0), (edited.Replace("Only", "Also"), 2),
         ];
 
         foreach ((string text, int choices) in steps)
