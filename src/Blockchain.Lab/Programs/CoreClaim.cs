@@ -12,8 +12,9 @@ internal sealed class CoreClaim : IDisposable
     private const int NormalPolicy = 0;
     private const int BatchPolicy = 3;
 
-    // Read before the first claim, because a thread inherits the core of the one that started it.
+    // Read before the first claim, because a thread inherits the core and the policy of the one that started it.
     private static readonly int[] Allowed = OperatingSystem.IsLinux() ? CurrentCores() : [];
+    private static readonly bool IsPolicyNormal = OperatingSystem.IsLinux() && sched_getscheduler(0) == NormalPolicy;
 
     private readonly Socket? _claim;
     private readonly bool _isBatch;
@@ -41,7 +42,7 @@ internal sealed class CoreClaim : IDisposable
         RunOn(Core is { } own ? [own] : Allowed);
 
         // Under this policy, a write does not interrupt the writer in favor of the reader.
-        _isBatch = sched_getscheduler(0) == NormalPolicy && sched_setscheduler(0, BatchPolicy, [0]) == 0;
+        _isBatch = IsPolicyNormal && sched_setscheduler(0, BatchPolicy, [0]) == 0;
     }
 
     /// <summary>The core that it has taken, if any.</summary>

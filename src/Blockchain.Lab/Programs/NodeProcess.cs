@@ -75,6 +75,10 @@ public sealed partial class NodeProcess : INode
         {
             _process = ForkLock.Start(start);
         }
+        catch (Win32Exception fault) when (IsShortage(fault.NativeErrorCode))
+        {
+            throw new IOException($"this machine cannot start another process: {fault.Message}", fault);
+        }
         catch (Exception fault) when (fault is Win32Exception or InvalidOperationException)
         {
             string why = fault is Win32Exception { NativeErrorCode: var code }
@@ -311,6 +315,9 @@ public sealed partial class NodeProcess : INode
             return false; // gone meanwhile, or somebody else's
         }
     }
+
+    // EAGAIN (35 on macOS), ENOMEM, ENFILE and EMFILE are the machine's fault, and not the command's.
+    private static bool IsShortage(int error) => !OperatingSystem.IsWindows() && error is 11 or 35 or 12 or 23 or 24;
 
     private static void End(int id)
     {

@@ -39,8 +39,9 @@ internal sealed class SourceSet
     public bool IsModuleOf(SourceFile file, SourceFile other) => file.IsScript && !file.HasMainGuard
         && Uses(other, file) && !Uses(file, other);
 
-    /// <summary>Whether a file or its helpers use the words that every node needs.</summary>
-    public bool MentionsProtocol(SourceFile file) => Mentions(file, "want") && Mentions(file, "enter");
+    /// <summary>Whether a file or its helpers use the words that every node of one exercise needs.</summary>
+    public bool MentionsProtocol(SourceFile file) =>
+        (Mentions(file, "want") && Mentions(file, "enter")) || (Mentions(file, "paid") && Mentions(file, "record"));
 
     /// <summary>Whether two files are the same program: they are identical, and no helper has two versions.</summary>
     public bool AreCopies(SourceFile file, SourceFile other) => file.HasSameContent(other) && Helpers(file)

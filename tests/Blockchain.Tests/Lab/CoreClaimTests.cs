@@ -12,6 +12,7 @@ public sealed class CoreClaimTests
     [LinuxFact("core affinity")]
     public void A_program_inherits_the_core_and_the_batch_policy_only_while_the_claim_lasts()
     {
+        ResetThread();
         string before = Placement();
         using (CoreClaim claim = new(_scope))
         {
@@ -24,6 +25,7 @@ public sealed class CoreClaimTests
     [LinuxFact("core affinity")]
     public void Each_core_is_taken_once_and_a_grading_without_one_may_run_on_any()
     {
+        ResetThread();
         int[] cores = CoreClaim.CurrentCores();
 
         // Each claim starts on the core of the one before it.
@@ -40,6 +42,9 @@ public sealed class CoreClaimTests
         // A process that another test is starting holds the claims until its exec.
         SpinWait.SpinUntil(IsOneFree, TimeSpan.FromSeconds(30)).Should().BeTrue();
     }
+
+    /// <summary>A pool thread may have been started by one that another test's grading had placed.</summary>
+    private void ResetThread() => new CoreClaim($"{_scope}-reset").Dispose();
 
     private bool IsOneFree()
     {
