@@ -163,7 +163,10 @@ internal sealed class LevelRun : IDisposable
         {
             _nodes.Forget();
             ulong seed = _options.FirstSeed + done;
-            Trial trial = _search.RunLong(seed, _options.Clients ?? (done % 4 == 3 ? Search.Many : Search.Few));
+
+            // Larger groups have more money to put on one link.
+            int clients = Search.Few + (int)(_level.Snapshots > 0 ? done % 3 : done % 4 / 3);
+            Trial trial = _search.RunLong(seed, _options.Clients ?? clients);
             _totals.LongSchedules++;
             if (IsWorse(trial))
             {

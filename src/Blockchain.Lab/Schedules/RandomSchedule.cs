@@ -9,6 +9,7 @@ internal sealed class RandomSchedule
     private const int MaxLongChoices = 1_200;
     private const int MinLongTurns = 10;
     private const int MostPayments = 6;
+    private const int MostLongPayments = 20;
 
     // Fewer than the messages of a link that a schedule can choose from, so that the others still arrive.
     private const int HeldPerLink = 2;
@@ -35,7 +36,7 @@ internal sealed class RandomSchedule
 
     private bool IsLong { get; init; }
 
-    // The client that makes nearly all requests until it has none left; 0 for none.
+    // The client that makes nearly all requests until it has none left, or that all money passes; 0 for none.
     private int Busy { get; init; }
 
     private int Stride => _trial.Count + 1;
@@ -65,10 +66,11 @@ internal sealed class RandomSchedule
     public static Trial RunLong(Search search, ulong seed, int clients)
     {
         // With more entries, a request that chance keeps back could count as starving.
-        int mostTurns = Wait.OvertakesPerClient * clients / (clients - 1);
+        bool hasMoney = search.Level.Snapshots > 0;
+        int mostTurns = hasMoney ? MostLongPayments : Wait.OvertakesPerClient * clients / (clients - 1);
         Prng prng = new(seed);
         Trial trial = Begin(search, prng, clients, prng.Between(MinLongTurns, mostTurns));
-        int busy = !trial.Level.IsOrdered && prng.PerMille(600) ? prng.Between(1, clients) : 0;
+        int busy = (hasMoney || !trial.Level.IsOrdered) && prng.PerMille(600) ? prng.Between(1, clients) : 0;
         new RandomSchedule(trial, prng) { IsLong = true, Busy = busy }.Advance(MaxLongChoices, awaitsTimers: true);
         trial.Settle();
         return trial;
@@ -148,6 +150,8 @@ internal sealed class RandomSchedule
 
     private int Weight(Choice choice) => choice.Kind switch
     {
+        _ when Busy > 0 && _trial.Branches is { } branches => FunnelWeight(choice, branches.Links.Out(Busy)[0]),
+
         // A busy client's release and next request are in flight together, and no other traffic follows them.
         EventKind.Want when Busy > 0 => choice.Client == Busy ? 400 : 1,
         _ when Busy > 0 => 40,
@@ -155,5 +159,13 @@ internal sealed class RandomSchedule
         EventKind.Want or EventKind.Pay => _wantWeight,
         EventKind.Snapshot => IsLong ? 1 : 2,
         _ => 4,
+    };
+
+    // The money gathers on one link of the busy client, and then its recipient starts a snapshot: a long channel.
+    private int FunnelWeight(Choice choice, int recipient) => choice.Kind switch
+    {
+        EventKind.Pay => choice.To == (choice.Client == Busy ? recipient : Busy) ? 100_000 : 1_000,
+        EventKind.Snapshot => choice.Client == recipient ? 20 : 1,
+        _ => (choice.From, choice.Client) == (Busy, recipient) ? 1 : 100_000,
     };
 }

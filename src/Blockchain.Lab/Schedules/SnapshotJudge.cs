@@ -109,8 +109,14 @@ internal sealed class SnapshotJudge(Branches branches, Network network, IDiction
         Clients.FirstOrDefault(one => !cut.Reports.ContainsKey(one)) is not (> 0 and var client)
         || Break(
             Rule.Progress, cut, $"Client {client} never reports snapshot {cut.Id}, and no message is in flight.",
-            $"Report when a marker with that id has arrived on every link in \"in\", which here is "
-                + $"[{string.Join(',', branches.Links.In(client))}]. The marker that makes you record counts, too.");
+            SilentSender(cut, client) is > 0 and var from
+                ? $"Client {from} has sent it no message since recording. {FirstMarker}"
+                : $"Report when a marker with that id has arrived on every link in \"in\", which here is "
+                    + $"[{string.Join(',', branches.Links.In(client))}]. The marker that makes you record counts, "
+                    + "too.");
+
+    private int SilentSender(Cut cut, int to) => branches.Links.In(to).FirstOrDefault(from => !network.All.Any(sent =>
+        (sent.From, sent.To) == (from, to) && sent.Amount is null && sent.Step >= cut.Records[from].Step));
 
     private bool HasBalances(Cut cut) =>
         cut.Records.All(record => record.Value.Balance == cut.Reports[record.Key].Balance

@@ -47,7 +47,7 @@ public sealed class CorpusTests
         {
             bool isLong = Corpus.Rows.Any(row => row[0] == node && row[4].EndsWith("long", StringComparison.Ordinal));
             verdict.Steps.Should().BeLessThanOrEqualTo(isLong ? MaxLongSteps : MaxSteps, "{0}", text);
-            verdict.Schedule!.Count.Should().BeLessThanOrEqualTo(3, "{0}", text);
+            verdict.Schedule!.Count.Should().BeLessThanOrEqualTo(isLong && level.Snapshots > 0 ? 4 : 3, "{0}", text);
             Corpus.Replay(node, saved.AddToHeader("{}")).Summary.Should().Be(verdict.Summary);
         }
     }

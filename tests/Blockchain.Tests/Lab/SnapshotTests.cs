@@ -50,6 +50,7 @@ public sealed class SnapshotTests
     [InlineData("marks-late", "snapshot", "both client 1 and client 2 count the same $3")]
     [InlineData("records-on-init", "snapshot", "which nobody has started")]
     [InlineData("forgets", "snapshot", "records snapshot 1 twice")]
+    [InlineData("skips-sender", "snapshot", "Client 2 has sent it no message since recording")]
     [InlineData("echoes", "snapshot", "Send markers once for each snapshot")]
     [InlineData("no-credit", "overlap", "also while you record a channel")]
     public void A_hint_fits_the_mistake(string node, string level, string words) =>

@@ -160,6 +160,19 @@ class SortedAmounts(ChandyLamport):
         return {sender: sorted(amounts) for sender, amounts in super().channels(number).items()}
 
 
+class ShortChannels(ChandyLamport):
+    """Has room for ten amounts in a channel."""
+    def channels(self, number):
+        return {sender: amounts[:10] for sender, amounts in super().channels(number).items()}
+
+
+class SkipsSender(ChandyLamport):
+    """Floods markers, and so sends none back to the client that it heard from."""
+    def on_marker(self, message):
+        super().on_marker(message)
+        self.response["send"] = [sent for sent in self.response.get("send", []) if sent["to"] != message["from"]]
+
+
 class LateBalance(ChandyLamport):
     """Reports its current balance."""
     def saved(self, number):
