@@ -39,6 +39,7 @@ internal static class LabNewVerb
                     Console.Out.Write(line.Length == 0 ? string.Empty : $"  {line}\n");
                 }
 
+                Console.Out.WriteLine("For the snapshot exercise, add --level snapshot.");
                 if (Toolchain.Local.Problem(starter.Build, run) is { } problem)
                 {
                     LabSettings.Report($"{problem}. Install it before you continue.");

@@ -140,7 +140,7 @@ function playClients(content, onStory, onMessage) {
         const isUnderWay = t !== start && t < run.times.at(-1);
         const step = (content.lanes || isUnderWay) && stepCaption(run, t);
         show($("#sent"), disabled.length > 0 && h("b", {}, `Disabled: ${list(disabled)}. `),
-            step ? h("span", { id: "step" }, step) : totals.length > 0 && `Messages so far: ${list(totals)}.`);
+            step ? h("span", { id: "step" }, step) : totals.length > 0 && !run.snapshots && `Messages so far: ${list(totals)}.`);
         onStory(story(run, t));
     };
     const player = new Player($("#player"), run,

@@ -27,7 +27,7 @@ export function drawSnapshot(grid, { id, records }) {
     const points = records.map(({ p, t }) => [grid.x(t) + AFTER_STEP, grid.y(p)]);
     const line = points.flatMap(([x, y]) => [[x, y - PAST_LINE], [x, y + PAST_LINE]]);
     const [x, y] = line[0];
-    return s("g", { class: "snapshot" },
+    return s("g", { class: id > 1 ? "snapshot second" : "snapshot" },
         s("polyline", { points: line.join(" ") }),
         s("text", { x, y: y + LABEL_ROW / 2 - LABEL_ROW * id }, `cut ${id}`));
 }
