@@ -10,13 +10,15 @@ const directivesOf = text => text.split(/[\r\n]/).map(wordsOf).filter(([name]) =
 /** @param {string} text */
 const runOf = text => JSON.stringify(directivesOf(text).filter(([name]) => !PRESENTATION.includes(name)));
 
-/** Whether a scenario keeps another's explanation or, having none, its question and correct choice.
+/** Whether a scenario keeps a line of another's explanation, or its question with the correct choice.
  * @param {string} text @param {string} other */
 function keepsAnswer(text, other) {
     const read = (/** @type {string} */ source, /** @type {string} */ wanted) =>
-        directivesOf(source).flatMap(([name, ...words]) => name === wanted ? words : []).join(" ");
-    const keeps = (/** @type {string} */ name) => read(text, name) !== "" && read(text, name) === read(other, name);
-    return read(text, "answer") ? keeps("answer") : keeps("correct") && read(text, "question") === read(other, "question");
+        directivesOf(source).filter(([name, word]) => name === wanted && word).map(([, ...words]) => words.join(" "));
+    const keeps = (/** @type {string} */ name) =>
+        read(text, name).length > 0 && read(text, name).join(" ") === read(other, name).join(" ");
+    return keeps("question") && keeps("correct") || keeps("answer")
+        || read(text, "answer").some(line => read(other, "answer").includes(line));
 }
 
 /**

@@ -75,12 +75,15 @@ async function showAddress() {
     // After an edit, `from` has the reader's own scenario for which the answer was written.
     const originals = [...lessons.map(one => one.text), ...query.getAll("from")];
     const onPlay = changed => {
-        const from = findOriginal(changed, [...originals, script]);
+        const from = findOriginal(changed, originals);
         go({ ...lesson && { lesson: lesson.name }, script: changed, ...from && !lessons.some(one => one.text === from) && { from } });
     };
     try {
         if (script !== undefined) {
-            await playScript(script, lesson, findOriginal(script, originals) !== undefined, onPlay);
+            const isEdited = !query.has("checked") && findOriginal(script, originals) !== undefined;
+            await playScript(script, lesson, isEdited, onPlay);
+            // A text that cannot be played has no run, so correcting it is no edit.
+            originals.push(script);
         } else {
             await playSeed(query);
         }
@@ -132,7 +135,9 @@ async function playScript(script, lesson, isEdited, onPlay) {
     if (isEdited) {
         $("#answer").append(h("div", { class: "why" },
             written.try && h("div", {}, h("h2", {}, "Try this"), h("p", {}, written.try)),
-            h("p", {}, "The question is left out, because its answer was written for another run. To ask it about this one, check the correct choice and rewrite the answer.")));
+            h("p", {}, "The question is left out, because its answer was written for another run. Rewrite ", h("code", {}, "correct"),
+                " and ", h("code", {}, "answer"), " below. If they already hold for this run: ",
+                h("button", { type: "button", onclick: () => go({ script, checked: "yes" }) }, "Ask the question"))));
     }
     const tools = drawTools(script, player.run, onPlay);
     $("#answer").append(...isLesson ? [h("details", { class: "script" }, h("summary", {}, "Edit this scenario"), tools)] : tools);

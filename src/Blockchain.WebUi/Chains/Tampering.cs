@@ -85,7 +85,12 @@ internal static class Tampering
 
     private static List<Block> Change(IReadOnlyList<Block> blocks, TamperDto change)
     {
-        if (change.Index < 0 || change.Index >= blocks.Count || blocks[change.Index] is not Block.Payment payment)
+        if (change.Index >= blocks.Count)
+        {
+            throw new FormatFaultException($"this copy does not have block {change.Index} yet");
+        }
+
+        if (change.Index < 0 || blocks[change.Index] is not Block.Payment payment)
         {
             throw new FormatFaultException($"block {change.Index} is not a transfer");
         }

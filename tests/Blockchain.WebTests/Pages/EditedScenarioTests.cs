@@ -100,7 +100,8 @@ public sealed class EditedScenarioTests(Chromium browser)
         (string Text, int Choices)[] steps =
         [
             (edited, 0), ($"{edited}disk 9ms", 0), (Own, 2), (edited.Replace("answer", "#"), 0),
-            (edited, 0), (edited.Replace("Only", "Also"), 2),
+            (edited.Replace("Only", "Also"), 0), (edited.Replace("correct 1", "correct 3"), 0),
+            (edited.Replace("Only", "Also").Replace("correct 1", "correct 3"), 2),
         ];
 
         foreach ((string text, int choices) in steps)
@@ -111,6 +112,49 @@ public sealed class EditedScenarioTests(Chromium browser)
 
             (await tab.Page.Locator(".guesses button").CountAsync()).Should().Be(choices, text);
         }
+    }
+
+    [BrowserFact]
+    public async Task A_part_of_a_lessons_answer_is_withheld_until_the_reader_says_that_it_holds()
+    {
+        string text = Lesson.All.Single(each => each.Name == "asked-first").Text.Replace("at 13ms", "at 60ms");
+        text = new Regex("^(answer|question).*$", RegexOptions.Multiline).Replace(text, "", 2) + "question Why?";
+        await using Site site = await Site.StartAsync(new UiOptions());
+        await using Tab tab = await browser.OpenAsync(PageOf(site, text));
+        await Assertions.Expect(tab.Page.Locator("#story h1")).ToHaveTextAsync("This scenario violates no invariant.");
+
+        await tab.Page.GetByText("Ask the question").ClickAsync();
+        await Assertions.Expect(tab.Page.Locator(".guesses button")).ToHaveCountAsync(3);
+
+        await PlayAsync(tab.Page, text.Replace("at 60ms", "at 70ms"));
+        (await tab.Page.Locator(".guesses").CountAsync()).Should().Be(0);
+    }
+
+    [BrowserFact]
+    public async Task Correcting_a_typo_keeps_the_question()
+    {
+        await using Site site = await Site.StartAsync(new UiOptions());
+        await using Tab tab = await browser.OpenAsync(PageOf(site, Own.Replace("1 pays", "1 pais")));
+
+        await PlayAsync(tab.Page, Own);
+
+        (await tab.Page.Locator(".guesses button").CountAsync()).Should().Be(2);
+    }
+
+    [BrowserFact]
+    public async Task A_block_that_a_crash_has_lost_is_not_listed_as_a_payment()
+    {
+        string text = Lesson.All.Single(each => each.Name == "forgotten").Text;
+        await using Site site = await Site.StartAsync(new UiOptions());
+        await using Tab tab = await browser.OpenAsync(PageOf(site, text));
+
+        await PlayAsync(tab.Page, text.Replace("at 300ms", "at 350ms"));
+        (await tab.Page.InnerTextAsync(".outcome")).Should().Contain("pays 5.00", Exactly.Once())
+            .And.ContainAll("120 ms: bank crashes, and returns at 350 ms", "as block 10, but loses", "Block 11: ");
+
+        await PlayAsync(tab.Page, text.Replace("at 300ms", "#"));
+        (await tab.Page.InnerTextAsync(".outcome")).Should().NotContain("pays 5.00")
+            .And.ContainAll("does not return", "crashes before it confirms");
     }
 
     [BrowserFact]
