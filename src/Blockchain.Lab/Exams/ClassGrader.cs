@@ -1,4 +1,5 @@
 using Blockchain.Lab.Schedules;
+using Blockchain.Lab.Submissions;
 
 namespace Blockchain.Lab.Exams;
 
@@ -37,7 +38,7 @@ public sealed class ClassGrader(Grader grader, bool acceptsTimeouts, Action<stri
 
         if (problem is not null)
         {
-            return (submission, Faults(problem));
+            return (submission.Problem is null ? Doubted() : submission, Faults(problem));
         }
 
         List<Verdict> verdicts = [];
@@ -51,7 +52,13 @@ public sealed class ClassGrader(Grader grader, bool acceptsTimeouts, Action<stri
             }
         }
 
-        return (submission, verdicts);
+        return (verdicts.TrueForAll(verdict => verdict.Broken == Rule.Program) ? Doubted() : submission, verdicts);
+
+        // The teacher's commands may have a typo, or be meant for another language.
+        Submission Doubted() => submission.MainFile.Length == 0
+            && new TeacherCommands(submission.Run, submission.Build).MissingSource(submission.Folder) is { } name
+            ? submission with { Obstacle = $"it has no {name}. Give its own commands in --plan" }
+            : submission;
 
         Submission Unknown(string why) => submission with { Obstacle = $"{why}. {Advice}" };
 

@@ -21,6 +21,9 @@ public static partial class FileKinds
     /// <summary>Whether it is a written answer, a picture or a table.</summary>
     public static bool IsDocument(string name) => Documents.Contains(Extension(name));
 
+    /// <summary>Whether it may be a program, perhaps saved as text or pasted into the learning platform.</summary>
+    public static bool MayBeWork(string name) => !IsDocument(name) || Extension(name) is ".txt" or ".html" or ".htm";
+
     /// <summary>Whether it is a zip file.</summary>
     public static bool IsZip(string name) => Extension(name) == ".zip";
 

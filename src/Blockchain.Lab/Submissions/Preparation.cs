@@ -44,7 +44,7 @@ internal sealed class Preparation(
         SourceFile[] chosen = starters.Length == 0 && handIn.Plan is { Program: not null } row
             ? [repair.Promote(ProgramFinder.Chosen(folder, row))]
             : starters;
-        Launch launch = ProgramFinder.Find(folder, chosen, Notes, handIn.Uploads);
+        Launch launch = ProgramFinder.Find(folder, chosen, Notes, handIn.Uploads, handIn.Plan?.Program is not null);
 
         // A script that is laid out like its template runs in its own folder, from which it may reach shared modules.
         return starters is [{ IsScript: true } main] && given.Build is null && !isRenamed

@@ -35,18 +35,32 @@ internal static class ProgramFinder
     /// <param name="starters">The main files of a folder that is laid out like a template, or that of a plan.</param>
     /// <param name="notes">Receives the names of other programs.</param>
     /// <param name="uploads">The files in the order of their upload, if that is known.</param>
+    /// <param name="isChosen">Whether a plan has named the main file.</param>
     /// <exception cref="InvalidDataException">No single program is recognized.</exception>
     /// <exception cref="NoProgramException">There is nothing that could be one.</exception>
-    public static Launch Find(string folder, SourceFile[] starters, List<string> notes, string[]? uploads = null)
+    public static Launch Find(
+        string folder, SourceFile[] starters, List<string> notes, string[]? uploads = null, bool isChosen = false)
     {
         SourceSet sources = new(folder);
         SourceFile[] programs = Programs(sources);
         SourceFile[] candidates = starters.Length > 0 ? starters : Candidates(programs, sources);
+        if (candidates is [var preferred] && !isChosen)
+        {
+            // A name does not say which exercise is being graded.
+            SourceFile own = sources.Own(preferred);
+            bool takesSnapshots = sources.MentionsSnapshots(own);
+            candidates =
+            [
+                preferred, .. programs.Where(file => sources.MentionsProtocol(file)
+                    && sources.MentionsSnapshots(file) != takesSnapshots && !sources.Uses(own, file)),
+            ];
+        }
+
         if (candidates is not [var main])
         {
             throw candidates.Length > 1 ? new InvalidDataException(Several(folder, candidates, uploads ?? []))
-                : HoldsOnlyDocuments(folder) ? new NoProgramException(None(folder))
-                : new InvalidDataException(None(folder));
+                : FileKinds.OwnFiles(folder).Any(FileKinds.MayBeWork) ? new InvalidDataException(None(folder))
+                : new NoProgramException(None(folder));
         }
 
         if (string.IsNullOrWhiteSpace(main.Text))
@@ -137,8 +151,6 @@ internal static class ProgramFinder
             + (ordered.Length == paths.Length ? $" {ordered[^1]} was uploaded last." : null);
     }
 
-    private static bool HoldsOnlyDocuments(string folder) => FileKinds.OwnFiles(folder).All(FileKinds.IsDocument);
-
     private static string None(string folder)
     {
         string[] files = [.. FileKinds.OwnFiles(folder)];
@@ -146,7 +158,7 @@ internal static class ProgramFinder
             + "Expected a Python, JavaScript, Java, Go or C# program."
             + (files.All(file => FileKinds.IsDocument(file) || FileKinds.IsOtherArchive(file))
                 ? null
-                : " Any other language needs --node and --build for the whole class, or a row in --plan.")
+                : " For another language, give the commands in --plan, or in --node and --build if everyone uses it.")
             + (files.Any(FileKinds.IsOtherArchive) ? " Only zip files are unpacked." : null);
     }
 

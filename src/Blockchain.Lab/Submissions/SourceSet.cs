@@ -41,7 +41,11 @@ internal sealed class SourceSet
 
     /// <summary>Whether a file or its helpers use the words that every node of one exercise needs.</summary>
     public bool MentionsProtocol(SourceFile file) =>
-        (Mentions(file, "want") && Mentions(file, "enter")) || (Mentions(file, "paid") && Mentions(file, "record"));
+        (Mentions(file, "want") && Mentions(file, "enter")) || MentionsSnapshots(file);
+
+    /// <summary>Whether a file or its helpers use the words that every node of the snapshot exercise needs.</summary>
+    public bool MentionsSnapshots(SourceFile file) =>
+        Mentions(file, "snapshot") && Mentions(file, "paid") && Mentions(file, "record");
 
     /// <summary>Whether two files are the same program: they are identical, and no helper has two versions.</summary>
     public bool AreCopies(SourceFile file, SourceFile other) => file.HasSameContent(other) && Helpers(file)

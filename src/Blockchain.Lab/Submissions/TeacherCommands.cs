@@ -28,6 +28,13 @@ public sealed partial record TeacherCommands(string? Run, string? Build)
     public bool NamesFileIn(string folder) => Run is not null && Wrappers(folder)
         .Any(one => Paths().Any(path => !FileKinds.IsZip(path) && File.Exists(Path.Combine(one, path))));
 
+    /// <summary>A source file that the commands name, if the folder has none of those, but may hold other work.
+    /// </summary>
+    public string? MissingSource(string folder) =>
+        Paths().Where(path => SourceName().IsMatch(path)).ToArray() is [var first, ..] named
+        && !named.Any(path => File.Exists(Path.Combine(folder, path)))
+        && FileKinds.OwnFiles(folder).Any(FileKinds.MayBeWork) ? first : null;
+
     /// <summary>Chooses where to run: in the folder, or inside the single folders that wrap the student's files.
     /// </summary>
     /// <param name="mayBeWrapped">Whether to go inside when the commands name no file that decides it.</param>
@@ -57,6 +64,9 @@ public sealed partial record TeacherCommands(string? Run, string? Build)
         .SelectMany(command => (command ?? string.Empty).Split([' ', '"', '\'', ';'])
             .Where((word, index) => index > 0 || word.Contains('/')))
         .Where(word => word.Trim('.', '/').Length > 0 && !Path.IsPathRooted(word));
+
+    [GeneratedRegex(@"^[^*?$]+\.(?:py|[mc]?js|ts|java|kt|scala|go|cs|csproj|c|cc|cpp|rs|rb|hs|ml|exs|lua|swift|sh)\z")]
+    private static partial Regex SourceName();
 
     [GeneratedRegex("""(?<=^|[\s"'=:;])\.\.(?=[/\\])""")]
     private static partial Regex ParentPath();

@@ -142,6 +142,41 @@ public sealed class LabKnownGradeTests : IDisposable
         Row("ann").Should().MatchRegex("^ann,,,15,\"?NOT GRADED: ");
     }
 
+    [PythonFact]
+    public async Task Commands_for_another_file_earn_no_grade_until_a_plan_corrects_them()
+    {
+        Write("class/ann/lamport.py", Correct);
+        Write("class/bob/node.py", "raise KeyError()");
+        Write("class/cy/node.py.txt", Correct);
+        Write("plan.csv", "submission,node,name,id,program,build,skip\nann,python3 lamport.py\nbob\ncy,,,,,,yes\n");
+        string[][] mistakes = [["--node", "python3 node.py"], ["--build", "python3 node.py", "--node", "python3 x"]];
+
+        foreach (string[] commands in mistakes)
+        {
+            (await GradeAsync("class", commands)).ExitCode.Should().Be(1);
+            Row("ann").Should().Contain("NOT GRADED: it has no node.py");
+            Row("bob").Should().StartWith("bob,0,0,");
+        }
+
+        await GradeAsync("class");
+        Row("cy").Should().Contain("NOT GRADED");
+        (await GradeAsync("class", "--plan", _data.Sub("plan.csv"))).ExitCode.Should().Be(0);
+        Row("ann").Should().StartWith("ann,15,15,");
+    }
+
+    [PythonFact]
+    public async Task A_plan_chooses_between_the_nodes_of_two_exercises()
+    {
+        Write("class/ann/node.py", Correct);
+        Write("class/ann/cut.py", "import sys; sys.stdin # snapshot, paid, record");
+        Write("plan.csv", "submission,program,name,id,node,build,skip\nann,node.py\n");
+
+        (await GradeAsync("class")).ExitCode.Should().Be(1);
+        (await GradeAsync("class", "--plan", _data.Sub("plan.csv"))).ExitCode.Should().Be(0);
+
+        Row("ann").Should().StartWith("ann,15,15,");
+    }
+
     [UnixFact]
     public async Task Every_earlier_file_of_grades_is_kept()
     {

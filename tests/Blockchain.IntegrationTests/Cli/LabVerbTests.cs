@@ -45,7 +45,7 @@ public sealed class LabVerbTests : IDisposable
     {
         Write("class/=1+1/node.py", "syntax error");
         Write("class/Zoë, B/node.py", Correct);
-        Write("class/empty/notes.txt", "todo");
+        Write("class/empty/notes.md", "todo");
         Write("class/greedy one.py", Greedy);
 
         RunResult result = await InProcess.RunAsync(
@@ -136,7 +136,7 @@ public sealed class LabVerbTests : IDisposable
         RunResult graded = await InProcess.RunAsync(null, "lab", "grade", PathOf("class"), "--dry-run");
 
         created.Errors.Should().Contain("--node").And.Contain("--build");
-        graded.Output.Should().Contain("Any other language needs --node and --build");
+        graded.Output.Should().Contain("in --plan, or in --node and --build if everyone uses it");
     }
 
     [Theory]

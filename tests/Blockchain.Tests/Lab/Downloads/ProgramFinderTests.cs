@@ -39,10 +39,13 @@ public sealed class ProgramFinderTests : DownloadFixture
     [InlineData("lamport.js", "lamport.js", "clock.js:// Called from 'lamport.js'")]
     [InlineData("src/a.py", "plot.py:input()", "src/a.py:import b\nstdin", "src/b.py:want enter")]
     [InlineData("several nodes found: final.py, old/node.py. Choose one with --plan.", "final.py", "old/node.py")]
-    [InlineData("cut.py", "plot.py:input()", "cut.py:stdin # paid, record")]
+    [InlineData("cut.py", "plot.py:input()", "cut.py:stdin # snapshot, paid, record")]
     [InlineData(
         "several nodes found: cut.py, lock.py. Choose one with --plan.",
-        "cut.py:stdin # paid, record", "lock.py:stdin # want, enter")]
+        "cut.py:stdin # snapshot, paid, record", "lock.py:stdin # want, enter")]
+    [InlineData(
+        "several nodes found: node.py, cut.py. Choose one with --plan.",
+        "cut.py:stdin # snapshot, paid, record", "node.py:stdin # want, enter")]
     [InlineData(
         "several nodes found: 1/a.py, 2/a.py. Choose one with --plan.",
         "1/a.py:import b\nstdin", "1/b.py:1", "2/a.py:import b\nstdin", "2/b.py:2")]
