@@ -158,7 +158,7 @@ public sealed class GroupAccountTests(Chromium browser)
         await page.Page.ReloadAsync();
         await CheckAsAsync("dues");
         await page.SeeAsync("1 row: 1 ready.");
-        await page.SeeAsync("You just collected 1 of these rows");
+        await page.SeeAsync("You just asked for 1 of these rows");
         await page.Page.ReloadAsync();
         await CheckAsAsync("may");
 

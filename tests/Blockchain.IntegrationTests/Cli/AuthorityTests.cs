@@ -23,7 +23,7 @@ public sealed class AuthorityTests
 
         await ExpectAsync(office, 0, "suspended", "admin", "suspend", "ann");
         await ExpectAsync(
-            office, 1, "suspended the payer", "client", "--manage", Invitation("club"), "-c", "collect ann 7");
+            office, 1, "ABORT PAYER_SUSPENDED", "client", "--manage", Invitation("club"), "-c", "collect ann 7");
         await ExpectAsync(office, 0, "may join again", "admin", "resume", "ann");
 
         await ExpectAsync(home, 0, "7.00 -> 0.00", "client", "--name", "ann", "-c", "withdraw 7 farewell");
