@@ -161,7 +161,7 @@ internal sealed class LevelRun : IDisposable
     {
         for (ulong done = 0; done < Math.Min(LongSeeds, _seedsDone) && _failure is null; done++)
         {
-            _nodes.Forget();
+            _nodes.Trim();
             ulong seed = _options.FirstSeed + done;
 
             // Larger groups have more money to put on one link.
@@ -195,7 +195,7 @@ internal sealed class LevelRun : IDisposable
     {
         foreach (var scenario in scenarios.TakeWhile(_ => _failure is not { Trial.IsOver: true }))
         {
-            _nodes.Forget();
+            _nodes.Trim();
             Trial trial = StallScenario.Run(_search, scenario, clients, first, _search.Backlog().StallTicks);
             _totals.StalledSchedules++;
             _isStallCutShort |= trial.IsStallCutShort || _search.Backlog().StallTicks < Stall.MaxTicks;
@@ -214,7 +214,7 @@ internal sealed class LevelRun : IDisposable
     {
         foreach (Workload workload in Workload.For(clients))
         {
-            _nodes.Forget();
+            _nodes.Trim();
             Trial trial = _search.Run(workload, clients);
             _totals.FairSchedules++;
             if (trial.Starved is not null)
@@ -242,7 +242,7 @@ internal sealed class LevelRun : IDisposable
             : [Search.Many];
         foreach (int clients in sizes.TakeWhile(_ => _failure is not { Trial.IsOver: true }))
         {
-            _nodes.Forget();
+            _nodes.Trim();
             Trial trial = _search.Run(seed, clients);
             _totals.Add(trial);
             _remark ??= trial.Remark;

@@ -6,6 +6,10 @@ namespace Blockchain.Lab.Programs;
 /// <param name="number">Tells lives apart.</param>
 internal sealed class Life(Life? before, string input, Answer answer, int client, int count, int number)
 {
+    // The successors form a list, because there are a million lives, and nearly all have only one.
+    private Life? _latestNext;
+    private Life? _earlierSibling;
+
     /// <summary>The last line that it was given.</summary>
     public string Input => input;
 
@@ -24,8 +28,28 @@ internal sealed class Life(Life? before, string input, Answer answer, int client
     /// <summary>What the node wrote to standard error for this input. Captured only for a counterexample.</summary>
     public IReadOnlyList<string> Stderr { get; set; } = [];
 
-    /// <summary>What came next, by the line that was given.</summary>
-    public Dictionary<string, Life> Next { get; } = [];
+    /// <summary>What came next when this line was given; null if it has not been.</summary>
+    public Life? After(string line)
+    {
+        Life? next = _latestNext;
+        while (next is not null && next.Input != line)
+        {
+            next = next._earlierSibling;
+        }
+
+        return next;
+    }
+
+    /// <summary>Keeps a successor for <see cref="After"/>, and returns it.</summary>
+    public Life Remember(Life next)
+    {
+        if (next != _latestNext)
+        {
+            (next._earlierSibling, _latestNext) = (_latestNext, next);
+        }
+
+        return next;
+    }
 
     /// <summary>From the beginning to here.</summary>
     public IReadOnlyList<Life> Way()

@@ -7,12 +7,14 @@ namespace Blockchain.Lab.Programs;
 internal sealed class Nodes(Func<INode> start) : IDisposable
 {
     private const int MaxParsedLength = 1 << 21;
+    private const int MaxKeptLives = 20_000;
 
     private readonly Dictionary<(string Line, int Client, int Count), Answer> _parsed = [];
     private readonly Dictionary<int, (INode Node, Life? At)> _running = [];
     private readonly Dictionary<string, Life> _births = [];
     private readonly OutputHabits _habits = new();
     private int _lives;
+    private int _forgottenLives;
     private int _parsedLength;
 
     /// <summary>Whether the program has written debug output to standard output.</summary>
@@ -37,14 +39,13 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
     }
 
     /// <summary>Gives a client a line.</summary>
-    public Life Step(Life life, string input) => life.Next.TryGetValue(input, out Life? next)
-        ? next
-        : life.Next[input] = Ask(life, input, life.Client, life.Count);
+    public Life Step(Life life, string input) =>
+        life.After(input) ?? life.Remember(Ask(life, input, life.Client, life.Count));
 
     /// <summary>Gives a client the same line several times in one round trip, and remembers the answers.</summary>
     public void Prefetch(Life life, string input, int times)
     {
-        for (; times > 0 && life.Next.TryGetValue(input, out Life? next); times--)
+        for (; times > 0 && life.After(input) is { } next; times--)
         {
             life = next;
         }
@@ -56,13 +57,20 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
         }
     }
 
-    /// <summary>Forgets all answers, which take memory.</summary>
-    public void Forget() => _births.Clear();
+    /// <summary>Forgets all answers once they take much memory. Until then, later schedules reuse them.</summary>
+    public void Trim()
+    {
+        if (_lives - _forgottenLives > MaxKeptLives)
+        {
+            _births.Clear();
+            _forgottenLives = _lives;
+        }
+    }
 
     /// <summary>Forgets all answers and ends all processes.</summary>
     public void Restart()
     {
-        Forget();
+        _births.Clear();
         Dispose();
     }
 
@@ -146,7 +154,7 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
         foreach ((int index, Answer answer) in answers.Index())
         {
             Life next = new(life, input, Noted(answer, process?.Printed[way.Count + index]), client, count, ++_lives);
-            life?.Next[input] = next;
+            life?.Remember(next);
             (first, life) = (first ?? next, next);
         }
 

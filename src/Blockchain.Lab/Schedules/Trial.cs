@@ -127,7 +127,7 @@ internal sealed class Trial
 
     /// <summary>The states of the programs, after their response to "chain" if they were asked.</summary>
     public IEnumerable<Life> Lives =>
-        _members.Select(member => member.Life.Next.GetValueOrDefault(AskChain, member.Life));
+        _members.Select(member => member.Life.After(AskChain) ?? member.Life);
 
     /// <summary>Messages that have not arrived.</summary>
     public IEnumerable<Sent> OnTheWay => Network.InFlight;
