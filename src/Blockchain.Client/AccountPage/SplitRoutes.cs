@@ -41,7 +41,7 @@ internal static class SplitRoutes
             if (await ListEndpoint.CountHeldAsync(rows, op) > 0)
             {
                 const string Held = "Overview holds shares of this split for review. If you have split this bill on "
-                    + "another device, cancel them there, and then drop this split.";
+                    + "another device too, cancel the held ones and drop this split. Otherwise, send them.";
                 return ApiResponse.Ok(new ListAnswer([Held], [], [], "0.00", []));
             }
 

@@ -38,7 +38,7 @@ public sealed class ClassGrader(Grader grader, bool acceptsTimeouts, Action<stri
 
         if (problem is not null)
         {
-            return (submission.Problem is null ? Doubted() : submission, Faults(problem));
+            return (submission.Problem is null ? Doubted(run: null) : submission, Faults(problem));
         }
 
         List<Verdict> verdicts = [];
@@ -52,13 +52,14 @@ public sealed class ClassGrader(Grader grader, bool acceptsTimeouts, Action<stri
             }
         }
 
-        return (verdicts.TrueForAll(verdict => verdict.Broken == Rule.Program) ? Doubted() : submission, verdicts);
+        bool neverRan = verdicts.TrueForAll(verdict => verdict.Broken == Rule.Program);
+        return (neverRan && submission.MainFile.Length == 0 ? Doubted(submission.Run) : submission, verdicts);
 
         // The teacher's commands may have a typo, or be meant for another language.
-        Submission Doubted() => submission.MainFile.Length == 0
-            && new TeacherCommands(submission.Run, submission.Build).MissingSource(submission.Folder) is { } name
-            ? submission with { Obstacle = $"it has no {name}. Give its own commands in --plan" }
-            : submission;
+        Submission Doubted(string? run) =>
+            (submission.Given with { Run = run }).MissingSource(submission.Folder) is { } name
+                ? submission with { Obstacle = $"it has no {name}. Give its own commands in --plan" }
+                : submission;
 
         Submission Unknown(string why) => submission with { Obstacle = $"{why}. {Advice}" };
 

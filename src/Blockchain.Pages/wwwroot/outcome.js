@@ -19,7 +19,7 @@ function tellBlock(run, { t, index, count, token, aborted }) {
         return `The bank orders ${keyOf(token)} as block ${index}, but loses that block in its crash.`;
     }
     const isOpen = !restart && run.hasDied(0, t, Infinity) && turn?.status === undefined;
-    return isOpen ? `The bank orders ${keyOf(token)} as block ${index}, but crashes before it confirms that block.`
+    return isOpen ? `The bank orders ${keyOf(token)} as block ${index}, and later crashes. Its payer never learns the result.`
         : `Block ${index}: ${run.name(token.p)} ${what}${aborted ? abort : ""}.`;
 }
 

@@ -83,7 +83,7 @@ async function showAddress() {
             const isEdited = !query.has("checked") && findOriginal(script, originals) !== undefined;
             await playScript(script, lesson, isEdited, onPlay);
             // A text that cannot be played has no run, so correcting it is no edit.
-            originals.push(script);
+            originals.unshift(...isEdited ? [] : [script]);
         } else {
             await playSeed(query);
         }

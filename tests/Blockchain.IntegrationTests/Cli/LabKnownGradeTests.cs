@@ -149,7 +149,7 @@ public sealed class LabKnownGradeTests : IDisposable
         Write("class/bob/node.py", "raise KeyError()");
         Write("class/cy/node.py.txt", Correct);
         Write("plan.csv", "submission,node,name,id,program,build,skip\nann,python3 lamport.py\nbob\ncy,,,,,,yes\n");
-        string[][] mistakes = [["--node", "python3 node.py"], ["--build", "python3 node.py", "--node", "python3 x"]];
+        string[][] mistakes = [["--node", "python3 node.py"], ["--build", "python3 node.py"]];
 
         foreach (string[] commands in mistakes)
         {
@@ -157,6 +157,9 @@ public sealed class LabKnownGradeTests : IDisposable
             Row("ann").Should().Contain("NOT GRADED: it has no node.py");
             Row("bob").Should().StartWith("bob,0,0,");
         }
+
+        await GradeAsync("class", "--build", "false", "--node", "node dist/node.js");
+        Row("ann").Should().StartWith("ann,0,0,", "a failed build explains its missing output");
 
         await GradeAsync("class");
         Row("cy").Should().Contain("NOT GRADED");

@@ -126,8 +126,11 @@ public sealed class EditedScenarioTests(Chromium browser)
         await tab.Page.GetByText("Ask the question").ClickAsync();
         await Assertions.Expect(tab.Page.Locator(".guesses button")).ToHaveCountAsync(3);
 
-        await PlayAsync(tab.Page, text.Replace("at 60ms", "at 70ms"));
-        (await tab.Page.Locator(".guesses").CountAsync()).Should().Be(0);
+        await PlayAsync(tab.Page, text.Replace("at 60ms", "at 13ms"));
+        (await tab.Page.Locator(".guesses").CountAsync()).Should().Be(0, "it was confirmed for the other run");
+
+        await PlayAsync(tab.Page, Lesson.All.Single(each => each.Name == "asked-first").Text);
+        (await tab.Page.Locator(".guesses button").CountAsync()).Should().Be(3);
     }
 
     [BrowserFact]
@@ -154,7 +157,7 @@ public sealed class EditedScenarioTests(Chromium browser)
 
         await PlayAsync(tab.Page, text.Replace("at 300ms", "#"));
         (await tab.Page.InnerTextAsync(".outcome")).Should().NotContain("pays 5.00")
-            .And.ContainAll("does not return", "crashes before it confirms");
+            .And.ContainAll("does not return", "never learns the result");
     }
 
     [BrowserFact]
