@@ -1,5 +1,4 @@
 using Blockchain.Lab.Schedules;
-using Blockchain.Lab.Submissions;
 
 namespace Blockchain.Lab.Exams;
 
