@@ -124,17 +124,17 @@ public sealed partial class NodeProcess : INode
     /// <inheritdoc/>
     public IReadOnlyList<string> Ask(IReadOnlyList<string> lines)
     {
-        byte[] bytes = Encoding.UTF8.GetBytes(string.Concat(lines.Select(line => line + "\n")));
+        byte[] bytes = Encoding.UTF8.GetBytes(string.Join('\n', lines) + '\n');
         // A program that is still writing does not read: what may not fit into a pipe is written meanwhile.
         Task writing = bytes.Length < 4_096 ? Write(bytes) : Task.Run(() => Write(bytes));
-        List<string> answers = [];
+        List<string> answers = new(lines.Count);
         Printed.Clear();
         foreach (string line in lines)
         {
             answers.Add(ReadResponse(IsReplaceable ? writing : null)
                 ?? (IsInputClosed && !_isLate ? _output.Recover() : null)
                 ?? throw Ended(line));
-            Printed.Add([.. _output.Printed]);
+            Printed.Add(_output.Printed.Count == 0 ? [] : [.. _output.Printed]);
         }
 
         writing.GetAwaiter().GetResult();

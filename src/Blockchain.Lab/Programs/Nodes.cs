@@ -133,13 +133,25 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
         process?.IsReplaceable = true;
         _running[client] = (node, at);
         IReadOnlyList<Life> way = life is null || at == life ? [] : life.Way();
-        Answer[] answers;
+        string[] inputs = new string[way.Count + times];
+        for (int index = 0; index < inputs.Length; index++)
+        {
+            inputs[index] = index < way.Count ? way[index].Input : input;
+        }
+
+        Answer[] answers = new Answer[times];
         try
         {
-            IReadOnlyList<string> lines =
-                node.Ask([.. way.Select(one => one.Input), .. Enumerable.Repeat(input, times)]);
+            IReadOnlyList<string> lines = node.Ask(inputs);
             Compare(way, lines, node);
-            answers = [.. lines.Skip(way.Count).Select(line => Parse(line, input, client, count))];
+            for (int index = 0; index < times; index++)
+            {
+                // An idle timer repeats its response thousands of times.
+                string line = lines[way.Count + index];
+                answers[index] = index > 0 && line == lines[way.Count + index - 1]
+                    ? answers[index - 1]
+                    : Parse(line, input, client, count);
+            }
         }
         catch (ProgramFaultException fault) when (life is not null && !fault.IsWhole)
         {
@@ -151,9 +163,10 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
         }
 
         Life? first = null;
-        foreach ((int index, Answer answer) in answers.Index())
+        for (int index = 0; index < times; index++)
         {
-            Life next = new(life, input, Noted(answer, process?.Printed[way.Count + index]), client, count, ++_lives);
+            Answer answer = Noted(answers[index], process?.Printed[way.Count + index]);
+            Life next = new(life, input, answer, client, count, ++_lives);
             life?.Remember(next);
             (first, life) = (first ?? next, next);
         }
@@ -208,10 +221,11 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
     private ProgramFaultException Differs(Life life, string line) =>
         Discrepancy.Explain(life, line, _running.GetValueOrDefault(life.Client).At, () => Adopt(start()));
 
-    private void Compare(IEnumerable<Life> way, IEnumerable<string> lines, INode node)
+    private void Compare(IReadOnlyList<Life> way, IReadOnlyList<string> lines, INode node)
     {
-        foreach ((Life one, string line) in way.Zip(lines))
+        for (int index = 0; index < way.Count; index++)
         {
+            (Life one, string line) = (way[index], lines[index]);
             if (line != one.Answer.Line
                 && Answer.Read(line, one.Input, one.Client, one.Count).Meaning != one.Answer.Meaning)
             {

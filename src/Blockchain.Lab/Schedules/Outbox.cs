@@ -37,11 +37,20 @@ internal sealed class Outbox(string? requestLabel)
     }
 
     /// <summary>Records a response's messages, and those of them that were recognized as a request.</summary>
-    public void Record(IReadOnlyList<Message> send, IEnumerable<Message> request)
+    public void Record(IReadOnlyList<Message> send, Message[] request)
     {
-        _sent.UnionWith(send.Select(message => (message.Kind, message.Clock)));
-        _sentTo.UnionWith(send.Select(message => (message.To, message.Kind, message.Clock)));
-        _requests.UnionWith(request.Select(message => (message.Kind, message.Clock)));
+        foreach (Message message in send)
+        {
+            if (_sentTo.Add((message.To, message.Kind, message.Clock)))
+            {
+                _sent.Add((message.Kind, message.Clock));
+            }
+        }
+
+        foreach (Message message in request)
+        {
+            _requests.Add((message.Kind, message.Clock));
+        }
     }
 
     /// <summary>Notes a request that was granted before it was seen. It may still leave a send queue, and must not be

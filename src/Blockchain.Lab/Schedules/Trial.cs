@@ -21,7 +21,7 @@ internal sealed class Trial
     private readonly Member[] _members;
     private readonly Judge _judge;
     private readonly SnapshotJudge? _snapshotJudge;
-    private string _fate = string.Empty;
+    private readonly List<(Choice Choice, Sent? Message)> _faults = [];
 
     /// <summary>Begins anew.</summary>
     /// <param name="turns">For each client, how often it wants to enter or pays, at most.</param>
@@ -123,7 +123,8 @@ internal sealed class Trial
     public int UnorderedEntries => _judge.UnorderedEntries;
 
     /// <summary>What each client was given: two schedules that gave the same are in the same state.</summary>
-    public string State => string.Join(' ', _members.Select(member => member.Life.Number)) + _fate;
+    public string State => string.Join(' ', _members.Select(member => member.Life.Number))
+        + string.Concat(_faults.Select(fault => Describe(fault.Choice, fault.Message)));
 
     /// <summary>The states of the programs, after their response to "chain" if they were asked.</summary>
     public IEnumerable<Life> Lives =>
@@ -220,9 +221,7 @@ internal sealed class Trial
         Choices.Add(got is null ? choice : choice with { Cause = got.Cause, Place = got.Place });
         if (choice.Kind is EventKind.Lose or EventKind.Repeat or EventKind.Crash)
         {
-            int place = Network.All.TakeWhile(one => one != got)
-                .Count(one => one.From == choice.From && one.To == choice.Client);
-            _fate += $" {choice.Kind} {choice.From} {choice.Client} {place}";
+            _faults.Add((choice, got));
         }
 
         return true;
@@ -282,6 +281,13 @@ internal sealed class Trial
         {
             Choices.RemoveRange(made, Choices.Count - made); // it comes to this end by itself
         }
+    }
+
+    private string Describe(Choice fault, Sent? message)
+    {
+        int place = Network.All.TakeWhile(one => one != message)
+            .Count(one => one.From == fault.From && one.To == fault.Client);
+        return $" {fault.Kind} {fault.From} {fault.Client} {place}";
     }
 
     /// <summary>What a client can begin now without a message.</summary>
