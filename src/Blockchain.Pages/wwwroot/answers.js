@@ -26,10 +26,11 @@ const keepsAnswer = (text, other) => read(text, "correct").length > 0 && agree(t
  * The scenario that an answer was written for, if that is another run.
  * @param {string} text
  * @param {string[]} originals The scenarios from which it may have been edited. Each one's answer holds for its run.
+ * @param {string[]} [drafts] Others, whose answers were withheld.
  */
-export function findOriginal(text, originals) {
+export function findOriginal(text, originals, drafts = []) {
     const isSameRun = (/** @type {string} */ one) => runOf(one) === runOf(text);
     return originals.some(one => isSameRun(one) && agree(text, one, "question", "correct", "answer"))
         ? undefined
-        : originals.find(one => keepsAnswer(text, one) && !isSameRun(one));
+        : [...originals, ...drafts].find(one => keepsAnswer(text, one) && !isSameRun(one));
 }

@@ -72,18 +72,24 @@ async function showAddress() {
     const lesson = lessons.find(one => one.name === (query.get("lesson") ?? (query.size ? "" : lessons[0]?.name)));
     const script = query.get("script") ?? lesson?.text;
     drawChoice(query, lesson, script);
-    // After an edit, `from` has the reader's own scenario for which the answer was written.
+    // After an edit, `from` has the reader's own scenario for which the answer was written, and `draft` one
+    // in which the reader may have begun to rewrite it.
     const originals = [...lessons.map(one => one.text), ...query.getAll("from")];
+    const drafts = query.getAll("draft");
     const onPlay = changed => {
-        const from = findOriginal(changed, originals);
-        go({ ...lesson && { lesson: lesson.name }, script: changed, ...from && !lessons.some(one => one.text === from) && { from } });
+        const draft = findOriginal(changed, [], drafts);
+        const from = findOriginal(changed, originals) ?? (draft && query.get("from"));
+        go({
+            ...lesson && { lesson: lesson.name }, script: changed,
+            ...from && !lessons.some(one => one.text === from) && { from }, ...draft && { draft },
+        });
     };
     try {
         if (script !== undefined) {
-            const isEdited = !query.has("checked") && findOriginal(script, originals) !== undefined;
+            const isEdited = !query.has("checked") && findOriginal(script, originals, drafts) !== undefined;
             await playScript(script, lesson, isEdited, onPlay);
             // A text that cannot be played has no run, so correcting it is no edit.
-            originals.unshift(...isEdited ? [] : [script]);
+            (isEdited ? drafts : originals).unshift(script);
         } else {
             await playSeed(query);
         }

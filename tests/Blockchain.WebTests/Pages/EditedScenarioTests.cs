@@ -100,7 +100,8 @@ public sealed class EditedScenarioTests(Chromium browser)
         (string Text, int Choices)[] steps =
         [
             (edited, 0), ($"{edited}disk 9ms", 0), (Own, 2), (edited.Replace("answer", "#"), 0),
-            (edited.Replace("Only", "Also"), 0), (edited.Replace("correct 1", "correct 3"), 0),
+            (edited.Replace("Only", "Also"), 0), (Own.Replace("Only", "Also"), 0), (Own, 2),
+            (edited.Replace("correct 1", "correct 3"), 0),
             (edited.Replace("Only", "Also").Replace("correct 1", "correct 3"), 2),
         ];
 
