@@ -1,4 +1,5 @@
 using Blockchain.Lab.Schedules;
+using Blockchain.Lab.Submissions;
 
 namespace Blockchain.Lab.Exams;
 
@@ -37,7 +38,7 @@ public sealed class ClassGrader(Grader grader, bool acceptsTimeouts, Action<stri
 
         if (problem is not null)
         {
-            return (submission.Problem is null ? Doubted(run: null) : submission, Faults(problem));
+            return (submission.Problem is null ? Doubted(isBuilt: false) : submission, Faults(problem));
         }
 
         List<Verdict> verdicts = [];
@@ -52,11 +53,13 @@ public sealed class ClassGrader(Grader grader, bool acceptsTimeouts, Action<stri
         }
 
         bool neverRan = verdicts.TrueForAll(verdict => verdict.Broken == Rule.Program);
-        return (neverRan && submission.MainFile.Length == 0 ? Doubted(submission.Run) : submission, verdicts);
+        return (neverRan ? Doubted(isBuilt: true) : submission, verdicts);
 
         // The teacher's commands may have a typo, or be meant for another language.
-        Submission Doubted(string? run) =>
-            (submission.Given with { Run = run }).MissingSource(submission.Folder) is { } name
+        Submission Doubted(bool isBuilt) => new TeacherCommands(
+                submission.Given.Run is null ? null : submission.Run,
+                submission.Given.Build is null ? null : submission.Build)
+            .MissingSource(submission.Folder, isBuilt) is { } name
                 ? submission with { Obstacle = $"it has no {name}. Give its own commands in --plan" }
                 : submission;
 

@@ -149,7 +149,11 @@ public sealed class LabKnownGradeTests : IDisposable
         Write("class/bob/node.py", "raise KeyError()");
         Write("class/cy/node.py.txt", Correct);
         Write("plan.csv", "submission,node,name,id,program,build,skip\nann,python3 lamport.py\nbob\ncy,,,,,,yes\n");
-        string[][] mistakes = [["--node", "python3 node.py"], ["--build", "python3 node.py"]];
+        string[][] mistakes =
+        [
+            ["--node", "python3 node.py"], ["--build", "python3 node.py"],
+            ["--build", "false", "--node", "python3 node.py"],
+        ];
 
         foreach (string[] commands in mistakes)
         {
@@ -158,7 +162,9 @@ public sealed class LabKnownGradeTests : IDisposable
             Row("bob").Should().StartWith("bob,0,0,");
         }
 
-        await GradeAsync("class", "--build", "false", "--node", "node dist/node.js");
+        Write("class/build.sh", "exit 1");
+        await GradeAsync("class", "--build", "sh ../build.sh", "--node", "node dist/node.js");
+        File.Delete(_data.Sub("class/build.sh"));
         Row("ann").Should().StartWith("ann,0,0,", "a failed build explains its missing output");
 
         await GradeAsync("class");
