@@ -38,7 +38,7 @@ public sealed class ClassGrader(Grader grader, bool acceptsTimeouts, Action<stri
 
         if (problem is not null)
         {
-            return (submission.Problem is null ? Doubted(isBuilt: false) : submission, Faults(problem));
+            return (submission.Problem is null ? Doubted() : submission, Faults(problem));
         }
 
         List<Verdict> verdicts = [];
@@ -53,13 +53,13 @@ public sealed class ClassGrader(Grader grader, bool acceptsTimeouts, Action<stri
         }
 
         bool neverRan = verdicts.TrueForAll(verdict => verdict.Broken == Rule.Program);
-        return (neverRan ? Doubted(isBuilt: true) : submission, verdicts);
+        return (neverRan ? Doubted() : submission, verdicts);
 
         // The teacher's commands may have a typo, or be meant for another language.
-        Submission Doubted(bool isBuilt) => new TeacherCommands(
+        Submission Doubted() => new TeacherCommands(
                 submission.Given.Run is null ? null : submission.Run,
                 submission.Given.Build is null ? null : submission.Build)
-            .MissingSource(submission.Folder, isBuilt) is { } name
+            .MissingSource(submission.Folder) is { } name
                 ? submission with { Obstacle = $"it has no {name}. Give its own commands in --plan" }
                 : submission;
 

@@ -30,10 +30,8 @@ public sealed partial record TeacherCommands(string? Run, string? Build)
 
     /// <summary>A source file that the commands name, if the folder has none of those, but may hold other work.
     /// </summary>
-    /// <param name="isBuilt">False after a failed build, whose output may have been JavaScript.</param>
-    public string? MissingSource(string folder, bool isBuilt) => Paths()
-        .Where(path => SourceName().IsMatch(path) && (isBuilt || !path.EndsWith("js", StringComparison.Ordinal)))
-        .ToArray() is [var first, ..] named
+    public string? MissingSource(string folder) =>
+        Paths().Where(path => SourceName().IsMatch(path)).ToArray() is [var first, ..] named
         && !named.Any(path => File.Exists(Path.Combine(folder, path)))
         && FileKinds.OwnFiles(folder).Any(FileKinds.MayBeWork) ? first : null;
 

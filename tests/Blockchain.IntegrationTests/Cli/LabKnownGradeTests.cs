@@ -163,9 +163,11 @@ public sealed class LabKnownGradeTests : IDisposable
         }
 
         Write("class/build.sh", "exit 1");
-        await GradeAsync("class", "--build", "sh ../build.sh", "--node", "node dist/node.js");
+        await GradeAsync("class", "--build", "sh ../build.sh", "--node", "node node.js");
+        Row("ann").Should().Contain("NOT GRADED: it has no node.js");
+        await GradeAsync("class", "--build", "sh ../build.sh", "--node", "python3 node.py");
         File.Delete(_data.Sub("class/build.sh"));
-        Row("ann").Should().StartWith("ann,0,0,", "a failed build explains its missing output");
+        Row("bob").Should().StartWith("bob,0,0,");
 
         await GradeAsync("class");
         Row("cy").Should().Contain("NOT GRADED");
