@@ -36,7 +36,7 @@ public sealed class ArchiveTests
         site.Should().BeLessThan(15_000_000);
         long manual = new FileInfo(data.Sub("manual.tar.gz")).Length;
         manual.Should().BeLessThan(1_500_000);
-        (new FileInfo(archive).Length - site - manual).Should().BeLessThan(31_500_000);
+        (new FileInfo(archive).Length - site - manual).Should().BeLessThan(31_000_000);
         string folder = Path.Combine(data.Path, "a folder", name);
         Installation.CheckManual(folder);
         Directory.GetFiles(folder, "*.txt", SearchOption.AllDirectories)
