@@ -23,14 +23,25 @@ const keepsAnswer = (text, other) => read(text, "correct").length > 0 && agree(t
     || read(text, "answer").some(line => read(other, "answer").includes(line) || agree(text, other, "answer"));
 
 /**
- * The scenario that an answer was written for, if that is another run.
- * @param {string} text
- * @param {string[]} originals The scenarios from which it may have been edited. Each one's answer holds for its run.
- * @param {string[]} [drafts] Others, whose answers were withheld.
+ * The `question` parameter of the address after an edit. It is "withheld" from a change to the run until the reader
+ * makes it "asked", and is dropped when another scenario replaces the text.
+ * @param {string} text @param {string} before @param {string | null} parameter Its value before the edit.
+ * @param {boolean} hasRun False if `before` could not be played. Correcting it then changes no run.
  */
-export function findOriginal(text, originals, drafts = []) {
-    const isSameRun = (/** @type {string} */ one) => runOf(one) === runOf(text);
-    return originals.some(one => isSameRun(one) && agree(text, one, "question", "correct", "answer"))
-        ? undefined
-        : [...originals, ...drafts].find(one => keepsAnswer(text, one) && !isSameRun(one));
+export function questionAfterEdit(text, before, parameter, hasRun) {
+    if (!agree(text, before, "question") && !keepsAnswer(text, before)) {
+        return null;
+    }
+    return hasRun && runOf(text) !== runOf(before) ? "withheld" : parameter;
+}
+
+/** Whether a scenario's answer may have been written for another run. A file can be an edited copy of a lesson.
+ * @param {string} text @param {string | null} parameter See `questionAfterEdit`. @param {string[]} lessons */
+export function isWithheld(text, parameter, lessons) {
+    if (lessons.some(one => runOf(one) === runOf(text) && agree(text, one, "question", "correct", "answer"))) {
+        return false;
+    }
+    return parameter
+        ? parameter === "withheld" && read(text, "question").length > 0
+        : lessons.some(one => keepsAnswer(text, one) && runOf(one) !== runOf(text));
 }

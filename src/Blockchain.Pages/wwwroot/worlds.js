@@ -1,6 +1,6 @@
 // Simulated worlds: lessons with a question each, and random worlds in which rules can be taken out. A world follows from
 // the address of the page, so that copying the address shares it.
-import { findOriginal } from "./answers.js";
+import { isWithheld, questionAfterEdit } from "./answers.js";
 import { disabledRules, networkForm } from "./delivery.js";
 import { $, h, list, show, tellStatus } from "./dom.js";
 import { onKeys } from "./keys.js";
@@ -72,24 +72,15 @@ async function showAddress() {
     const lesson = lessons.find(one => one.name === (query.get("lesson") ?? (query.size ? "" : lessons[0]?.name)));
     const script = query.get("script") ?? lesson?.text;
     drawChoice(query, lesson, script);
-    // After an edit, `from` has the reader's own scenario for which the answer was written, and `draft` one
-    // in which the reader may have begun to rewrite it.
-    const originals = [...lessons.map(one => one.text), ...query.getAll("from")];
-    const drafts = query.getAll("draft");
+    let hasRun = false;
     const onPlay = changed => {
-        const draft = findOriginal(changed, [], drafts);
-        const from = findOriginal(changed, originals) ?? (draft && query.get("from"));
-        go({
-            ...lesson && { lesson: lesson.name }, script: changed,
-            ...from && !lessons.some(one => one.text === from) && { from }, ...draft && { draft },
-        });
+        const question = questionAfterEdit(changed, script, query.get("question"), hasRun);
+        go({ ...lesson && { lesson: lesson.name }, script: changed, ...question && { question } });
     };
     try {
         if (script !== undefined) {
-            const isEdited = !query.has("checked") && findOriginal(script, originals, drafts) !== undefined;
-            await playScript(script, lesson, isEdited, onPlay);
-            // A text that cannot be played has no run, so correcting it is no edit.
-            (isEdited ? drafts : originals).unshift(script);
+            await playScript(script, lesson, isWithheld(script, query.get("question"), lessons.map(one => one.text)), onPlay);
+            hasRun = true;
         } else {
             await playSeed(query);
         }
@@ -124,7 +115,7 @@ async function simulate(address) {
 
 /**
  * Plays a script whose messages the reader can direct.
- * @param isEdited Whether its question and answer were written for another run.
+ * @param isEdited Whether its question and answer may have been written for another run.
  */
 async function playScript(script, lesson, isEdited, onPlay) {
     const text = new URLSearchParams({ text: script });
@@ -139,11 +130,12 @@ async function playScript(script, lesson, isEdited, onPlay) {
         network.element.scrollIntoView({ block: "nearest" });
     });
     if (isEdited) {
+        const ask = () => go({ script: $(".editor textarea").value, question: "asked" });
         $("#answer").append(h("div", { class: "why" },
             written.try && h("div", {}, h("h2", {}, "Try this"), h("p", {}, written.try)),
-            h("p", {}, "The question is left out, because its answer was written for another run. Rewrite ", h("code", {}, "correct"),
-                " and ", h("code", {}, "answer"), " below. If they already hold for this run: ",
-                h("button", { type: "button", onclick: () => go({ script, checked: "yes" }) }, "Ask the question"))));
+            h("p", {}, "The question is left out, because the run was edited. When the ", h("code", {}, "correct"),
+                " and ", h("code", {}, "answer"), " lines below hold for it: ",
+                h("button", { type: "button", onclick: ask }, "Ask the question"))));
     }
     const tools = drawTools(script, player.run, onPlay);
     $("#answer").append(...isLesson ? [h("details", { class: "script" }, h("summary", {}, "Edit this scenario"), tools)] : tools);

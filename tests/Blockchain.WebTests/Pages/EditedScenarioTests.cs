@@ -92,25 +92,36 @@ public sealed class EditedScenarioTests(Chromium browser)
     }
 
     [BrowserFact]
-    public async Task An_own_answer_is_withheld_after_an_edit_until_it_is_rewritten_or_the_edit_is_undone()
+    public async Task An_own_answer_is_withheld_from_an_edit_of_the_run_until_the_reader_says_that_it_holds()
     {
         await using Site site = await Site.StartAsync(new UiOptions());
         await using Tab tab = await browser.OpenAsync(PageOf(site, Own));
         string edited = $"{Own}at 0ms 2 pays 1 1.00\n";
-        (string Text, int Choices)[] steps =
-        [
-            (edited, 0), ($"{edited}disk 9ms", 0), (Own, 2), (edited.Replace("answer", "#"), 0),
-            (edited.Replace("Only", "Also"), 0), (Own.Replace("Only", "Also"), 0), (Own, 2),
-            (edited.Replace("correct 1", "correct 3"), 0),
-            (edited.Replace("Only", "Also").Replace("correct 1", "correct 3"), 2),
-        ];
+        string rewritten = edited.Replace("Only", "Also").Replace("correct 1", "correct 3");
 
-        foreach ((string text, int choices) in steps)
+        await ExpectAsync($"{Own}stop 5ms", 2);
+        foreach (string text in (string[])
+        [
+            edited, $"{edited}disk 9ms", edited.Replace("answer", "#"), edited.Replace("Only", "Also"),
+            Own.Replace("Only", "Also"), edited.Replace("correct 1", "correct 3"), edited.Replace("Who", "What"),
+            edited.Replace("2 pays", "2 pais"), rewritten, edited,
+        ])
+        {
+            await ExpectAsync(text, 0);
+        }
+
+        await tab.Page.GetByLabel("Scenario source").FillAsync(rewritten);
+        await tab.Page.GetByText("Ask the question").ClickAsync();
+        await Assertions.Expect(tab.Page.Locator(".guesses button")).ToHaveCountAsync(2);
+        (await tab.Page.GetByLabel("Scenario source").InputValueAsync()).Should().Be(rewritten);
+        await ExpectAsync($"{rewritten}# A comment", 2);
+        await ExpectAsync($"{rewritten}disk 9ms", 0);
+
+        async Task ExpectAsync(string text, int choices)
         {
             await PlayAsync(tab.Page, text);
             await tab.Page.ReloadAsync();
             await tab.Page.Locator(".editor").WaitForAsync();
-
             (await tab.Page.Locator(".guesses button").CountAsync()).Should().Be(choices, text);
         }
     }
