@@ -69,6 +69,7 @@ public sealed class SplitTests(Chromium browser)
         await ann.PressAsync("Change");
         await ann.TypeAsync("Amount", "15");
         await ann.PressAsync("Review");
+        await ann.OnAsync("Review this split");
         await ann.SeeAsync("15.00");
         ann.Page.Url.Should().Be(first, "Back must not lead to a second split");
         await ann.Page.RouteAsync("**/page/split", async route =>
