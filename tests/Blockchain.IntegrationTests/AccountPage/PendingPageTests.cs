@@ -165,6 +165,89 @@ public sealed class PendingPageTests(Chromium browser)
         }
     }
 
+    [BrowserFact]
+    public async Task A_held_split_that_was_repeated_elsewhere_is_canceled_and_dropped()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+        await HoldSplitAsync(club, maria, "collect bob 5 Pizza --key b", "collect cy 5 Pizza --key c");
+
+        await maria.PressAsync("Cancel all");
+        await maria.PressAsync("Cancel 2 payments");
+        await maria.PressAsync("See what happened");
+        await maria.SeeAsync("you already asked 2 of these members");
+        (await maria.Page.InnerTextAsync("main")).Should().NotContain("twice", "confirming would ask them twice");
+        await maria.PressAsync("Drop it");
+        await maria.OnAsync("María García");
+
+        await ExpectOneSplitAsync(maria);
+    }
+
+    [BrowserFact]
+    public async Task A_held_split_that_was_not_repeated_is_sent()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+        await HoldSplitAsync(club, maria, "t club 1 elsewhere");
+
+        foreach (string payer in (string[])["bob", "cy"])
+        {
+            await ReviewHeldAsync(maria, payer);
+            await maria.PressAsync("Send it");
+            await maria.SeeAsync($"{payer} has been asked to pay this.");
+        }
+
+        await maria.CheckOnPhoneAsync("held-share-sent");
+        await maria.GoAsync("Overview", "María García");
+        await maria.PressAsync("See the result");
+        await maria.SeeAsync("There is nobody left to ask.");
+        await ExpectOneSplitAsync(maria);
+    }
+
+    /// <summary>Strands a split of 15.00 among three, runs commands on another device, and reads the advice.</summary>
+    private static async Task HoldSplitAsync(Club club, Visit maria, params string[] elsewhere)
+    {
+        using TempFolder other = new();
+        await RunAsync(maria.Home, "backup", "--name", "maria", other.Sub("key"));
+        await using (ProcessRunner blocker = await BlockAsync(club))
+        {
+            await maria.PressAsync("Split a bill");
+            await maria.TypeAsync("What is it for?", "Pizza");
+            await maria.TypeAsync("Amount", "15");
+            await maria.Page.GetByRole(AriaRole.Checkbox, new() { Name = "Bob Stone" }).CheckAsync();
+            await maria.Page.GetByRole(AriaRole.Checkbox, new() { Name = "Cy Young" }).CheckAsync();
+            await maria.PressAsync("Review");
+            await maria.PressAsync("Confirm");
+            await maria.GoAsync("Overview", "María García");
+            await maria.SeeAsync("Cy Young");
+            await maria.SendAsync("POST /page/close");
+        }
+
+        await RunAsync(other, "restore", "--name", "maria", other.Sub("key"));
+        foreach (string command in elsewhere)
+        {
+            RunResult result = await ProcessRunner.RunAsync(other, "client", "--name", "maria", "-c", command);
+            result.Output.Should().Contain("   block ", result.ToString());
+        }
+
+        await maria.SendAsync("POST /page/open", """{"name":"maria"}""");
+        await maria.SeeAsync("It is sent only if you send it.");
+        await maria.SeeAsync("Asking Bob Stone");
+        await maria.PressAsync("See what happened");
+        await maria.SeeAsync("cancel the held ones and drop this split. Otherwise, send them.");
+        await maria.CheckOnPhoneAsync("held-split");
+        await maria.GoAsync("Overview", "María García");
+    }
+
+    private static async Task ExpectOneSplitAsync(Visit maria)
+    {
+        await maria.GoAsync("Overview", "María García");
+        await maria.SeeAsync("You are owed 10.00");
+        await Assertions.Expect(maria.Page.Locator(".note-bad")).ToHaveCountAsync(0);
+        (await maria.Page.InnerTextAsync("main")).Should().NotContainAny("Held for review", "Pending");
+        maria.ExpectNoErrors();
+    }
+
     private static async Task RunAsync(TempFolder home, params string[] arguments)
     {
         RunResult result = await ProcessRunner.RunAsync(home, arguments);

@@ -20,16 +20,17 @@ export async function draftOfHeld({ account }, id) {
     const { entry } = held;
     const [isMoney, sum] = [cents(entry.amount) !== 0n, entry.amount.replace("-", "")];
     const isDebit = sum !== entry.amount;
+    const name = entry.kind === "COLLECTION" ? "Collection" : kind(entry.kind);
 
     /** Its status is set, so it is only ever looked up, and never posted. @type {import("./drafts.js").Draft} */
     const draft = {
         key: id, id, transferId: id, status: "HELD", owner: ownerOf(account), createdMs: entry.unixMs,
         route: isMoney ? "/transfers" : "",
         body: { amount: sum },
-        title: entry.kind === "COLLECTION" ? "collection" : kind(entry.kind).toLowerCase(),
+        title: name.toLowerCase(),
         payee: isDebit ? entry.other?.name : undefined,
         facts: [
-            ["Kind", kind(entry.kind)], [isDebit ? "To" : "From", entry.other ? [entry.other] : ""],
+            ["Kind", name], [isDebit ? "To" : "From", entry.other ? [entry.other] : ""],
             ["Amount", isMoney ? amount(sum) : ""], ["Memo", entry.memo], ["Entered", when(entry.unixMs)],
         ],
     };

@@ -36,6 +36,9 @@ export async function review(open, order, back) {
 /** @param {Draft} draft */
 const isPayment = draft => ["/transfers", "/refunds", "/withdrawals", "/owed/pay"].includes(draft.route);
 
+/** @param {Draft} draft */
+const isCollection = draft => draft.title === "collection";
+
 /** The forms that can change an order, by its route. @type {Record<string, string>} */
 const FORMS = { "/transfers": "#/pay", "/withdrawals": "#/withdraw" };
 
@@ -55,14 +58,15 @@ const notice = (tone, texts) => texts.some(Boolean) && note(tone, texts.filter(B
 
 const home = () => link("#/", "Back to overview");
 
-/** @param {Draft} draft @param {Payment} payment @param {boolean} isEarlier @param {Element} refund */
-function result(draft, payment, isEarlier, refund) {
+/** @param {Draft} draft @param {Payment} payment @param {boolean} isEarlier
+ * @param {Element} sequel Will show a refund of it, or the claim that it has made. */
+function result(draft, payment, isEarlier, sequel) {
     const unconfirmed = caveat(payment);
     const verb = !isPayment(draft) ? "done"
         : draft.route === "/withdrawals" ? "withdrawn" : draft.title === "correction" ? "given back" : "paid";
     if (payment.status !== "SUCCESS") {
         const cause = { CANCELLED: "It was canceled.", LOST }[payment.status] ?? sentence(reason(payment.reason));
-        return page(`Not ${verb}`, note("bad", cause, " No money has moved."),
+        return page(`Not ${verb}`, sequel, note(isCollection(draft) ? "plain" : "bad", cause, " No money has moved."),
             notice("plain", [unconfirmed]), summary(draft), actions(home()));
     }
     const earlier = isRequest(draft) || draft.route === "/owed/pay"
@@ -74,21 +78,23 @@ function result(draft, payment, isEarlier, refund) {
         : "It is recorded in the ledger.";
     return page(verb[0].toUpperCase() + verb.slice(1),
         draft.shortfall && payment.kind !== "CORRECTION" ? note("bad", draft.shortfall)
-        : note("good", isEarlier ? earlier : now), refund,
+        : note("good", isEarlier ? earlier : now), sequel,
         notice("plain", [...remarks(payment), unconfirmed]), summary(draft),
         actions(isPayment(draft) && link(`#/entry/${payment.block}`, "Details and receipt"), home()));
 }
 
 /** @param {Draft} draft @param {Payment} payment @param {boolean} isEarlier @returns {Screen} */
 function finished(draft, payment, isEarlier) {
-    const refund = h("div", { role: "status" });
-    async function findRefund() {
-        const entry = draft.payee && payment.block !== null ? await entryAt(payment.block) : null;
-        show(refund, entry?.refunded && note("warn",
-            `${entry.other?.name} has since refunded ${amount(entry.refunded)}.`,
-            isRequest(draft) && " If that is due again, ask for a new link."));
+    const sequel = h("div", { role: "status" });
+    async function findSequel() {
+        const { block } = payment;
+        const entry = (draft.payee || isCollection(draft)) && block !== null ? await entryAt(block) : null;
+        show(sequel, entry?.isClaim && note("good", `${entry.other?.name} has been asked to pay this.`),
+            draft.payee && entry?.refunded && note("warn",
+                `${entry.other?.name} has since refunded ${amount(entry.refunded)}.`,
+                isRequest(draft) && " If that is due again, ask for a new link."));
     }
-    return { element: result(draft, payment, isEarlier, refund), update: onNewBlocks(0, findRefund) };
+    return { element: result(draft, payment, isEarlier, sequel), update: onNewBlocks(0, findSequel) };
 }
 
 /** @param {Draft} draft @param {boolean} isUnsure @param {boolean} hasTwin */

@@ -35,10 +35,10 @@ export async function splitReviewScreen({ account, verified }, name) {
     const recorded = await findRecorded(account);
     let hasConfirmed = false;
 
-    function finish() {
+    function finish(next = `#/asked/${name}`) {
         saveSplit(account, { ...stored(), isUnseen: false });
         if (location.hash === `#/shares/${name}`) {
-            location.replace(`#/asked/${name}`);
+            location.replace(next);
         }
     }
 
@@ -78,7 +78,7 @@ export async function splitReviewScreen({ account, verified }, name) {
         }
         const change = !isUnseen ? !isRepeat && link(`#/split/${name}`, "Change")
             : !isDone && !isPending && (!hasConfirmed || errors.length > 0)
-                && h("button", { type: "button", onclick: finish }, "Drop it");
+                && h("button", { type: "button", onclick: () => finish("#/") }, "Drop it");
         const changed = rows.filter(row => row.amount !== shares[row.line - 1].amount).length;
         const twins = name.startsWith("split-") ? rows.filter(row => row.isTwin).length : 0;
         const problems = [...errors, ...warnings];
@@ -96,9 +96,10 @@ export async function splitReviewScreen({ account, verified }, name) {
             ["For", quoted(memo)], ["In all", asked > 0n && amount(money(asked + cents(own)))],
             ["Your share", cents(own) > 0n && amount(own)],
         ])), splitNotices(account, [], [name, ...recorded]),
-        isRepeat && !hasConfirmed && note("warn", `You confirmed this split on ${when(sentMs)}. `, isDue
-            ? "Not all of it has gone through. Confirming again asks nobody twice."
-            : "Nobody is asked for it twice. For a new bill, enter it once more."),
+        isRepeat && !hasConfirmed && note("warn", `You confirmed this split on ${when(sentMs)}. `,
+            errors.length === 0 && twins === 0 && (isDue
+                ? "Not all of it has gone through. Confirming again asks nobody twice."
+                : "Nobody is asked for it twice. For a new bill, enter it once more.")),
         problems.length > 0 && note("bad", problems.map(text => h("p", {}, sentence(text)))),
         isDue ? form([hint("Nothing happens until you confirm.")], "Confirm", confirm, change)
             : [isPending ? note("plain", "It is sent. Keep this open until the bank has recorded it.")

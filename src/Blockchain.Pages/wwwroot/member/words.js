@@ -133,7 +133,7 @@ export function subject(entry) {
         : entry.kind === "FORGIVE" ? (isDebit ? "Forgiven by" : "Forgave")
         : entry.kind === "MARK_PAID" ? (isDebit ? "Marked as paid by" : "Marked as paid for")
         : entry.isClaim ? "Asked"
-        : entry.kind === "COLLECTION" ? (isDebit ? "Collected by" : "Collected from")
+        : entry.kind === "COLLECTION" ? (isDebit ? "Collected by" : entry.block === null ? "Asking" : "Collected from")
         : entry.kind === "REFUND" ? (isDebit ? "Refund to" : "Refund from")
         : isDebit ? "To" : "From";
     return [`${words} `, named(entry.other)];
