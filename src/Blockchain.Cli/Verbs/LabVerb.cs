@@ -34,6 +34,11 @@ internal static class LabVerb
     private static readonly Setting<string> Gradescope = new(
         "--gradescope", "Write Gradescope's results.json, with points and without seeds.", "FILE", null, Texts.Path);
 
+    private static readonly Option<bool> AcceptTimeouts = new("--accept-timeouts")
+    {
+        Description = "With --gradescope, give 0 points for a level that times out or is killed, instead of no file.",
+    };
+
     private static readonly Option<bool> Json = new("--json")
     {
         Description = "Print one JSON object per level.",
@@ -49,7 +54,7 @@ internal static class LabVerb
                 + "blockchain lab --node \"python3 node.py\" --level all --junit lab.xml",
             [
                 Node.Option, .. Search.Symbols, Trace.Option, Html.Option, Replay.Option, Json, JUnit.Option,
-                Gradescope.Option,
+                Gradescope.Option, AcceptTimeouts,
             ],
             context => Task.FromResult(Run(context)));
         lab.Subcommands.Add(LabNewVerb.Create());
@@ -72,7 +77,7 @@ internal static class LabVerb
         string? html = LabSettings.ReadOutput(settings, Html);
         string? junit = LabSettings.ReadOutput(settings, JUnit);
         string? gradescope = LabSettings.ReadOutput(settings, Gradescope);
-        bool isJson = settings.Read(Json);
+        (bool isJson, bool acceptsTimeouts) = (settings.Read(Json), settings.Read(AcceptTimeouts));
         settings.ThrowIfFaulty();
         Grader grader = new(options with { HasExample = html is not null }, LabSettings.Report, context.Stopping);
         List<Verdict> verdicts = [];
@@ -88,7 +93,18 @@ internal static class LabVerb
 
         AdviseOnPython(command!, verdicts);
         Write(junit, Grades.JUnit(verdicts));
-        Write(gradescope, Grades.Gradescope(verdicts));
+        if (gradescope is not null && !acceptsTimeouts && verdicts.Find(one => one.IsCutShort) is { } unknown)
+        {
+            // The format cannot say that a score is unknown, and an earlier file would stand for this run.
+            File.Delete(gradescope);
+            LabSettings.Report($"NOT GRADED: {unknown.Level.Name} was cut short, so {gradescope} was not written. "
+                + ClassGrader.Advice);
+        }
+        else
+        {
+            Write(gradescope, Grades.Gradescope(verdicts));
+        }
+
         Console.Out.Write(Draw(verdicts, trace, html) is { } next && !isJson ? next : null);
         return verdicts.Min(verdict => verdict.Broken) switch
         {

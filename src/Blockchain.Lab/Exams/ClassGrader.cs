@@ -8,7 +8,8 @@ namespace Blockchain.Lab.Exams;
 /// <param name="report">Receives progress lines, from any thread.</param>
 public sealed class ClassGrader(Grader grader, bool acceptsTimeouts, Action<string>? report) : IDisposable
 {
-    private const string Advice = "Grade again on an idle machine, or with a higher --timeout or --time-limit. If the "
+    /// <summary>What to do about a step that was cut short.</summary>
+    public const string Advice = "Grade again on an idle machine, or with a higher --timeout or --time-limit. If the "
         + "program is at fault, add --accept-timeouts";
 
     // Every step holds it for reading, and a retry for writing.

@@ -10,17 +10,14 @@ public sealed class Grader(GradingOptions options, Action<string>? report, Cance
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>Grades a command at one level.</summary>
-    public Verdict Grade(string command, Level level) =>
-        Grade(command, directory: null, level, level.Name, onCutShort: null);
+    public Verdict Grade(string command, Level level) => Grade(command, directory: null, level, level.Name);
 
     /// <summary>Grades a built submission at one level.</summary>
-    /// <returns>Also whether it failed after a timeout or a kill, of which the machine may be the cause.</returns>
+    /// <returns>Also <see cref="Verdict.IsCutShort"/>.</returns>
     internal (Verdict Verdict, bool IsCutShort) Grade(Submission submission, Level level)
     {
-        bool isCutShort = false;
-        Verdict verdict = Grade(
-            submission.Run, submission.Folder, level, $"{submission.Name}, {level.Name}", () => isCutShort = true);
-        return (verdict, verdict.Broken == Rule.Timeout || (verdict.Broken is not null && isCutShort));
+        Verdict verdict = Grade(submission.Run, submission.Folder, level, $"{submission.Name}, {level.Name}");
+        return (verdict, verdict.IsCutShort);
     }
 
     /// <summary>Runs a submission's build command.</summary>
@@ -45,8 +42,9 @@ public sealed class Grader(GradingOptions options, Action<string>? report, Cance
         }
     }
 
-    private Verdict Grade(string command, string? directory, Level level, string label, Action? onCutShort)
+    private Verdict Grade(string command, string? directory, Level level, string label)
     {
+        bool isCutShort = false;
         using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         limit.CancelAfter(options.EffectiveTimeLimit);
         using LevelRun run = new(() => Start(null), level, options, limit.Token)
@@ -58,23 +56,25 @@ public sealed class Grader(GradingOptions options, Action<string>? report, Cance
         using CoreClaim core = new();
         try
         {
-            return run.Run();
+            Verdict verdict = run.Run();
+            return verdict with { IsCutShort = verdict.Broken is not null && isCutShort };
         }
         catch (OperationCanceledException)
         {
             cancel.ThrowIfCancellationRequested();
-            return run.TimedOut();
+            Verdict verdict = run.TimedOut();
+            return verdict with { IsCutShort = verdict.Broken == Rule.Timeout || isCutShort };
         }
         catch (IOException fault)
         {
-            onCutShort?.Invoke();
-            return Verdict.OfProgramFault(level, $"cannot communicate with the program: {fault.Message}");
+            string problem = $"cannot communicate with the program: {fault.Message}";
+            return Verdict.OfProgramFault(level, problem) with { IsCutShort = true };
         }
 
         INode Start(string? stderrFile) =>
             new NodeProcess(command, directory, stderrFile, options.ResponseTimeout, limit.Token)
             {
-                OnCutShort = onCutShort,
+                OnCutShort = () => isCutShort = true,
             };
     }
 }

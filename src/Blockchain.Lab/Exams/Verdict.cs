@@ -36,6 +36,9 @@ public sealed record Verdict(Level Level, string Summary)
     /// <summary>How much was searched.</summary>
     public SearchTotals? Searched { get; init; }
 
+    /// <summary>Whether it failed after a timeout or a kill, of which the machine may be the cause.</summary>
+    public bool IsCutShort { get; init; }
+
     /// <summary>The points earned.</summary>
     public int Score => Broken is null ? Level.Points : 0;
 

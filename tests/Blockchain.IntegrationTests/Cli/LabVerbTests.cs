@@ -119,6 +119,28 @@ public sealed class LabVerbTests : IDisposable
     }
 
     [LinuxFact]
+    public async Task Gradescope_gets_no_zero_for_a_level_that_was_cut_short()
+    {
+        string[][] causes =
+        [
+            ["sleep 600", "--timeout", "200ms"], ["sleep 600", "--time-limit", "200ms"], ["sh -c \"kill -9 $$\""],
+        ];
+        string file = PathOf("results.json");
+        await InProcess.RunAsync(null, "lab", "--gradescope", file, "--node", "false");
+        File.ReadAllText(file).Should().Contain("\"score\": 0", "a crash is the program's fault");
+
+        foreach (string[] cause in causes)
+        {
+            RunResult result = await InProcess.RunAsync(null, ["lab", "--gradescope", file, "--node", .. cause]);
+
+            result.Errors.Should().Contain("NOT GRADED: exclusion was cut short");
+            File.Exists(file).Should().BeFalse();
+            await InProcess.RunAsync(null, ["lab", "--gradescope", file, "--accept-timeouts", "--node", .. cause]);
+            File.ReadAllText(file).Should().Contain("\"score\": 0");
+        }
+    }
+
+    [LinuxFact]
     public async Task A_node_runs_under_the_batch_policy()
     {
         RunResult result = await InProcess.RunAsync(
