@@ -24,15 +24,17 @@ const keepsAnswer = (text, other) => read(text, "correct").length > 0 && agree(t
 
 /**
  * The `question` parameter of the address after an edit. It is "withheld" from a change to the run until the reader
- * makes it "asked", and is dropped when another scenario replaces the text.
+ * makes it "asked" for one answer, and is dropped when another scenario replaces the text.
  * @param {string} text @param {string} before @param {string | null} parameter Its value before the edit.
  * @param {boolean} hasRun False if `before` could not be played. Correcting it then changes no run.
  */
 export function questionAfterEdit(text, before, parameter, hasRun) {
-    if (!agree(text, before, "question") && !keepsAnswer(text, before)) {
+    const keepsChoices = read(text, "correct").length > 0 && agree(text, before, "guess", "correct");
+    if (!agree(text, before, "question") && !keepsChoices && !keepsAnswer(text, before)) {
         return null;
     }
-    return hasRun && runOf(text) !== runOf(before) ? "withheld" : parameter;
+    const isUnconfirmed = parameter === "asked" && !agree(text, before, "question", "correct", "answer");
+    return isUnconfirmed || hasRun && runOf(text) !== runOf(before) ? "withheld" : parameter;
 }
 
 /** Whether a scenario's answer may have been written for another run. A file can be an edited copy of a lesson.
@@ -42,6 +44,6 @@ export function isWithheld(text, parameter, lessons) {
         return false;
     }
     return parameter
-        ? parameter === "withheld" && read(text, "question").length > 0
+        ? parameter === "withheld" && ["correct", "answer"].some(name => read(text, name).length > 0)
         : lessons.some(one => keepsAnswer(text, one) && runOf(one) !== runOf(text));
 }

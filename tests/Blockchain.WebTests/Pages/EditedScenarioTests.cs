@@ -104,6 +104,7 @@ public sealed class EditedScenarioTests(Chromium browser)
         [
             edited, $"{edited}disk 9ms", edited.Replace("answer", "#"), edited.Replace("Only", "Also"),
             Own.Replace("Only", "Also"), edited.Replace("correct 1", "correct 3"), edited.Replace("Who", "What"),
+            edited.Replace("Only", "Just"),
             edited.Replace("2 pays", "2 pais"), rewritten, edited,
         ])
         {
@@ -115,7 +116,7 @@ public sealed class EditedScenarioTests(Chromium browser)
         await Assertions.Expect(tab.Page.Locator(".guesses button")).ToHaveCountAsync(2);
         (await tab.Page.GetByLabel("Scenario source").InputValueAsync()).Should().Be(rewritten);
         await ExpectAsync($"{rewritten}# A comment", 2);
-        await ExpectAsync($"{rewritten}disk 9ms", 0);
+        await ExpectAsync(edited, 0);
 
         async Task ExpectAsync(string text, int choices)
         {
@@ -195,6 +196,9 @@ public sealed class EditedScenarioTests(Chromium browser)
         (await tab.Page.InnerTextAsync("#story h1")).Should().Be(Script.Read(text).Question);
         (await tab.Page.InnerTextAsync("#story > p")).Should().Contain("both hold the lock");
         (await tab.Page.Locator(".guesses, .why details").CountAsync()).Should().Be(0);
+
+        await PlayAsync(tab.Page, text.Replace("200ms", "300ms"));
+        (await tab.Page.InnerTextAsync("#story h1")).Should().Be(Script.Read(text).Question, "it has no answer");
     }
 
     [BrowserFact]
