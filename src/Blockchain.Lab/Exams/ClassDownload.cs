@@ -107,6 +107,7 @@ public sealed class ClassDownload : IDisposable
                 ? Characters.Plain(obstacle)
                 : submission.Obstacle,
             RunsInPlace = !WorkFolder.IsWithin(submission.Folder, folder),
+            Original = handIn.Parts is [(DiskEntry original, _)] ? original.Info.FullName : null,
             Given = handIn.IsLooseScript ? TeacherCommands.None : commands,
             Student = handIn.Student,
             Id = handIn.Id,

@@ -39,7 +39,8 @@ public sealed class ClassGrader(Grader grader, bool acceptsTimeouts, Action<stri
 
         if (problem is not null)
         {
-            return (submission.Problem is null ? Doubted() : submission, Faults(problem));
+            TeacherCommands build = submission.Given with { Run = null };
+            return (submission.Problem is null ? Doubted(build) : submission, Faults(problem));
         }
 
         List<Verdict> verdicts = [];
@@ -54,15 +55,15 @@ public sealed class ClassGrader(Grader grader, bool acceptsTimeouts, Action<stri
         }
 
         bool neverRan = verdicts.TrueForAll(verdict => verdict.Broken == Rule.Program);
-        return (neverRan ? Doubted() : submission, verdicts);
+        return (neverRan ? Doubted(submission.Given with { Build = null }) : submission, verdicts);
 
         // The teacher's commands may have a typo, or be meant for another language.
-        Submission Doubted() => new TeacherCommands(
-                submission.Given.Run is null ? null : submission.Run,
-                submission.Given.Build is null ? null : submission.Build)
-            .MissingSource(submission.Folder) is { } name
-                ? submission with { Obstacle = $"it has no {name}. Give its own commands in --plan" }
-                : submission;
+        Submission Doubted(TeacherCommands failed) => (Missing(failed) ?? Missing(submission.Given)) is { } name
+            ? submission with { Obstacle = $"it has no {name}. Give commands that name its source file in --plan" }
+            : submission;
+
+        string? Missing(TeacherCommands commands) =>
+            commands.MissingSource(submission.Folder, submission.Original ?? submission.Folder);
 
         Submission Unknown(string why) => submission with { Obstacle = $"{why}. {Advice}" };
 

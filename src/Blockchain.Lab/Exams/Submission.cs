@@ -42,6 +42,9 @@ public sealed record Submission(string Name, string Folder)
     /// <summary>Whether it runs in the download's own folder instead of a temporary copy.</summary>
     public bool RunsInPlace { get; init; }
 
+    /// <summary>Its file or folder in the download, if that is a single one on disk.</summary>
+    public string? Original { get; init; }
+
     /// <summary>The teacher's commands that apply to it.</summary>
     public TeacherCommands Given { get; init; } = TeacherCommands.None;
 

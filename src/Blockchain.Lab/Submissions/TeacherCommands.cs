@@ -28,12 +28,17 @@ public sealed partial record TeacherCommands(string? Run, string? Build)
     public bool NamesFileIn(string folder) => Run is not null && Wrappers(folder)
         .Any(one => Paths().Any(path => !FileKinds.IsZip(path) && File.Exists(Path.Combine(one, path))));
 
-    /// <summary>A source file that the commands name, if the folder has none of those, but may hold other work.
-    /// </summary>
-    public string? MissingSource(string folder) =>
-        Paths().Where(path => SourceName().IsMatch(path)).ToArray() is [var first, ..] named
-        && !named.Any(path => File.Exists(Path.Combine(folder, path)))
-        && FileKinds.OwnFiles(folder).Any(FileKinds.MayBeWork) ? first : null;
+    /// <summary>A source file that the commands name in vain: a shared one that does not exist, or the first of the
+    /// student's, if the folder has none of those, but may hold other work.</summary>
+    /// <param name="original">Where paths that start with ../ lead from.</param>
+    public string? MissingSource(string folder, string original)
+    {
+        ILookup<bool, string> byIsShared = Words().Where(word => SourceName().IsMatch(word))
+            .ToLookup(path => Path.IsPathRooted(path) || ParentPath().IsMatch(path));
+        return byIsShared[true].FirstOrDefault(path => !File.Exists(Path.GetFullPath(path, original)))
+            ?? (!byIsShared[false].Any(path => File.Exists(Path.Combine(folder, path)))
+                && FileKinds.OwnFiles(folder).Any(FileKinds.MayBeWork) ? byIsShared[false].FirstOrDefault() : null);
+    }
 
     /// <summary>Chooses where to run: in the folder, or inside the single folders that wrap the student's files.
     /// </summary>
@@ -60,10 +65,12 @@ public sealed partial record TeacherCommands(string? Run, string? Build)
             && (entry is DirectoryInfo || !(FileKinds.IsDocument(entry.Name) || FileKinds.IsZip(entry.Name)));
     }
 
-    private IEnumerable<string> Paths() => new[] { Build, Run }
+    private IEnumerable<string> Words() => new[] { Build, Run }
         .SelectMany(command => (command ?? string.Empty).Split([' ', '"', '\'', ';'])
-            .Where((word, index) => index > 0 || word.Contains('/')))
-        .Where(word => word.Trim('.', '/').Length > 0 && !Path.IsPathRooted(word));
+            .Where((word, index) => index > 0 || word.Contains('/')));
+
+    private IEnumerable<string> Paths() =>
+        Words().Where(word => word.Trim('.', '/').Length > 0 && !Path.IsPathRooted(word));
 
     [GeneratedRegex(@"^[^*?$]+\.(?:py|[mc]?js|ts|java|kt|scala|go|cs|csproj|c|cc|cpp|rs|rb|hs|ml|exs|lua|swift|sh)\z")]
     private static partial Regex SourceName();

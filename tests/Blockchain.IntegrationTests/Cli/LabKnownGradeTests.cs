@@ -176,6 +176,31 @@ public sealed class LabKnownGradeTests : IDisposable
     }
 
     [PythonFact]
+    public async Task A_typo_in_either_command_earns_no_grade_but_the_students_own_fault_earns_zero()
+    {
+        Write("my class/bob/node.py", "def");
+        Write("my class/build.sh", "true");
+        (string Build, string Node, string Row)[] cases =
+        [
+            ("sh biuld.sh", "python3 node.py", "NOT GRADED: it has no biuld.sh"),
+            ("sh ../biuld.sh", "python3 node.py", "NOT GRADED: it has no ../biuld.sh"),
+            ("test -e node.py", "python3 nod.py", "NOT GRADED: it has no nod.py"),
+            ("true", "python3 ../runer.py node.py", "NOT GRADED: it has no ../runer.py"),
+            ("true", "python3 /missing/runner.py node.py", "NOT GRADED: it has no /missing/runner.py"),
+            ("false", "python3 out/node.py", "NOT GRADED: it has no out/node.py"),
+            ("python3 -m py_compile node.py", "python3 out/node.py", "bob,0,0,"),
+            ("sh \"../build.sh\"", "python3 node.py", "bob,0,0,"),
+        ];
+
+        foreach ((string build, string node, string row) in cases)
+        {
+            await GradeAsync("my class", "--build", build, "--node", node);
+
+            Row("bob").Should().Contain(row, $"the commands are '{build}' and '{node}'");
+        }
+    }
+
+    [PythonFact]
     public async Task A_plan_chooses_between_the_nodes_of_two_exercises()
     {
         Write("class/ann/node.py", Correct);
