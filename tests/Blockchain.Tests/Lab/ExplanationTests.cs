@@ -26,6 +26,7 @@ public sealed class ExplanationTests
     [InlineData("skips-clocks", "exclusion", "is not deterministic", "reset")]
     [InlineData("keeps-clock", "exclusion", "does not reset its state", "deterministic")]
     [InlineData("keeps-waiting", "exclusion", "does not reset its state", "deterministic")]
+    [InlineData("keeps-gone", "crash", "does not reset its state", "deterministic")]
     [InlineData("keeps-chain", "ledger", "does not reset its state", "differs")]
     public void Chance_and_leftover_state_are_told_apart(string fault, string level, string right, string wrong)
     {

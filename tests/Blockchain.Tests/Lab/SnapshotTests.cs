@@ -52,7 +52,11 @@ public sealed class SnapshotTests
     [InlineData("forgets", "snapshot", "records snapshot 1 twice")]
     [InlineData("skips-sender", "snapshot", "Client 2 has sent it no message since recording")]
     [InlineData("echoes", "snapshot", "Send markers once for each snapshot")]
+    [InlineData("omits-record", "snapshot", "reports snapshot 1 without having recorded it")]
+    [InlineData("keeps-channels", "snapshot", "does not reset its state on init")]
     [InlineData("no-credit", "overlap", "also while you record a channel")]
+    [InlineData("first-balance", "overlap", "for snapshot 2, but had")]
+    [InlineData("last-balance", "overlap", "for snapshot 1, but had")]
     public void A_hint_fits_the_mistake(string node, string level, string words) =>
         Grades.Text(Corpus.Grade(node, Corpus.LevelOf(level), TwoClients), isExplained: true).Should().Contain(words);
 
@@ -99,6 +103,16 @@ public sealed class SnapshotTests
     public void Random_links_give_every_connected_graph_of_three_clients_and_no_other() =>
         Enumerable.Range(1, 1_000).Select(seed => $"{Graph.Random(new Prng((ulong)seed), 3)}").Distinct()
             .Should().HaveCount(18, "that many of the 64 directed graphs are strongly connected");
+
+    [ProgramFact("python3")]
+    public void The_seeds_of_overlap_run_on_different_links()
+    {
+        using Nodes nodes = new(() => ExamTests.Start(Corpus.Command("chandy-lamport")));
+        Search search = new(nodes, Corpus.LevelOf("overlap"), CancellationToken.None);
+
+        Enumerable.Range(1, 10).Select(seed => $"{search.Run((ulong)seed, 3).Branches!.Links}").Distinct()
+            .Should().HaveCountGreaterThan(2);
+    }
 
     [Theory]
     [InlineData("""{"id":1,"balance":6}""", "balance 6")]

@@ -46,6 +46,19 @@ class KeepsClock(Timestamped):
         return self.clock
 
 
+class KeepsGone(Lock):
+    """Keeps the crashed clients in a class variable, which only a schedule with a crash changes."""
+    crashed = set()
+
+    def __init__(self, me, everyone):
+        super().__init__(me, [one for one in everyone if one not in self.crashed - {me}])
+
+    def on_gone(self, event):
+        self.crashed.add(event["who"])
+        if event["who"] in self.others:
+            super().on_gone(event)
+
+
 class KeepsWaiting(Lock):
     """Asserts that it makes one request at a time, with a flag that init does not reset."""
     is_busy = False

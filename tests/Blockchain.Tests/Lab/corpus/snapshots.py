@@ -225,6 +225,34 @@ class ReportsEarly(ChandyLamport):
         self.report(message["id"])
 
 
+class FirstBalance(ChandyLamport):
+    """Reports the balance of the lowest id, so only snapshot 2 can be wrong."""
+    def saved(self, number):
+        return super().saved(min(self.states))
+
+
+class LastBalance(ChandyLamport):
+    """Reports the balance of the highest id, so only snapshot 1 can be wrong."""
+    def saved(self, number):
+        return super().saved(max(self.states))
+
+
+class OmitsRecord(ChandyLamport):
+    """Saves its balance, but does not say so."""
+    def save(self, number):
+        super().save(number)
+        del self.response["record"]
+
+
+class KeepsChannels(ChandyLamport):
+    """Keeps its channels in a class variable, which init does not reset."""
+    kept = {}
+
+    def save(self, number):
+        super().save(number)
+        self.states[number]["channels"] = self.kept
+
+
 # Pretenders. All but the first make the total come out right.
 
 class Silent(ChandyLamport):
