@@ -142,6 +142,19 @@ public sealed class LabKnownGradeTests : IDisposable
         Row("ann").Should().MatchRegex("^ann,,,15,\"?NOT GRADED: ");
     }
 
+    [UnixFact]
+    public async Task A_program_whose_helper_cannot_be_read_earns_no_grade()
+    {
+        // A broken link is left out like a file without read permission, which root could read.
+        Write("class/ann_1_5_node.py", "import lamport");
+        File.CreateSymbolicLink(_data.Sub("class/ann_1_6_lamport.py"), _data.Sub("missing"));
+        Write("class/bob_2_7_report.pdf", "");
+
+        (await GradeAsync("class")).ExitCode.Should().Be(1);
+
+        Row("ann").Should().Contain("NOT GRADED: lamport.py cannot be read");
+    }
+
     [PythonFact]
     public async Task Commands_for_another_file_earn_no_grade_until_a_plan_corrects_them()
     {
