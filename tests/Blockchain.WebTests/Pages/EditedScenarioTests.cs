@@ -146,6 +146,20 @@ public sealed class EditedScenarioTests(Chromium browser)
         (await tab.Page.Locator(".guesses button").CountAsync()).Should().Be(3);
     }
 
+    [BrowserTheory]
+    [InlineData("(?m)^answer.*$", "")]
+    [InlineData(@"(?m)^question.*$|\r?\nanswer(?= +concurrent)", "question Why?")]
+    public async Task A_lessons_choice_or_rewrapped_answer_is_withheld_from_an_edited_file(string cut, string added)
+    {
+        string text = Lesson.All.Single(each => each.Name == "asked-first").Text.Replace("at 13ms", "at 60ms");
+        await using Site site = await Site.StartAsync(new UiOptions());
+        await using Tab tab = await browser.OpenAsync(PageOf(site, Regex.Replace(text, cut, "") + added));
+
+        await tab.Page.Locator(".editor").WaitForAsync();
+
+        (await tab.Page.InnerTextAsync("#story h1")).Should().Be("This scenario violates no invariant.");
+    }
+
     [BrowserFact]
     public async Task Correcting_a_typo_keeps_the_question()
     {
