@@ -51,6 +51,24 @@ internal sealed class Life(Life? before, string input, Answer answer, int client
         return next;
     }
 
+    /// <summary>Where the remembered schedules that lead through here end.</summary>
+    public IEnumerable<Life> Ends()
+    {
+        Stack<Life> open = new([this]);
+        while (open.TryPop(out Life? one))
+        {
+            for (Life? next = one._latestNext; next is not null; next = next._earlierSibling)
+            {
+                open.Push(next);
+            }
+
+            if (one._latestNext is null)
+            {
+                yield return one;
+            }
+        }
+    }
+
     /// <summary>From the beginning to here.</summary>
     public IReadOnlyList<Life> Way()
     {

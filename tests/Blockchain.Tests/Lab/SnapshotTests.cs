@@ -53,7 +53,7 @@ public sealed class SnapshotTests
     [InlineData("skips-sender", "snapshot", "Client 2 has sent it no message since recording")]
     [InlineData("echoes", "snapshot", "Send markers once for each snapshot")]
     [InlineData("omits-record", "snapshot", "reports snapshot 1 without having recorded it")]
-    [InlineData("keeps-channels", "snapshot", "does not reset its state on init")]
+    [InlineData("keeps-channels", "snapshot", "does not reset its state on init: its responses")]
     [InlineData("no-credit", "overlap", "also while you record a channel")]
     [InlineData("first-balance", "overlap", "for snapshot 2, but had")]
     [InlineData("last-balance", "overlap", "for snapshot 1, but had")]
