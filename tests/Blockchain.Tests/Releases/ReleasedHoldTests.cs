@@ -39,6 +39,8 @@ public sealed class ReleasedHoldTests
         await dora.ScriptAsync(command, exit);
 
         await SmallNetwork.UntilAsync(dora, own => own.Ledger.FindPaid(own.Id, "dora-forgiven") is not null);
+        (await dora.Session.ReadAsync(own => own.Ledger.FindPaid(own.Id, "dora-forgiven")!.Operation))
+            .Should().Be("FORGIVE");
         (await site.Bank.Service.ReadAsync(bank => OwedRow.All(bank.Ledger, _ => true), default))
             .Select(row => row.Key).Should().Contain("dora-unpaid").And.NotContain("dora-forgiven");
     }

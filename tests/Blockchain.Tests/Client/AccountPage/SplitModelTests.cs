@@ -75,6 +75,23 @@ public sealed class SplitModelTests
         (await home.Phone.RestAsync()).Running!.Owed!.OwedTotal.Should().Be("3.00");
     }
 
+    [Slow]
+    [Fact]
+    public async Task A_share_is_not_paid_if_its_payer_expects_another_amount()
+    {
+        await using Site site = await Site.StartAsync();
+        await using Member ann = new("ann", site), ben = new("ben", site);
+        await ann.JoinAsync();
+        await ben.JoinAsync();
+        await ann.Device.CallAsync("POST /collections", new { payer = "ben", amount = "3", key = "tea" });
+        await ann.Device.RestAsync();
+
+        ApiResponse answer =
+            await ben.Device.SendAsync("POST /owed/pay", new { collector = "ann", row = "tea", amount = "2" });
+
+        $"{answer.Body}".Should().Contain("ann asks for 3.00, not 2.00");
+    }
+
     private sealed class Share(Member collector, Member payer, string name, decimal amount)
     {
         public Member Collector => collector;

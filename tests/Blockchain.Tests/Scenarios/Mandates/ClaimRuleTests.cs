@@ -86,6 +86,15 @@ public sealed class ClaimRuleTests : IDisposable
     }
 
     [Fact]
+    public void A_full_refund_reopens_it_for_the_rest_of_the_same_request()
+    {
+        Transfer payment = _books.PayClaim(_claim);
+        Expect((payment, Success));
+
+        _books.Pay(_books.Refund(payment.Id, 1, 2, 2_00), _books.Again(_claim)).Should().Equal(Success, Success);
+    }
+
+    [Fact]
     public void The_payment_of_one_claim_does_not_hold_another()
     {
         Expect((_books.Collection(2, 1, 99_00, "hall"), AllowanceExceeded), (_books.PayClaim(_claim), Success));
