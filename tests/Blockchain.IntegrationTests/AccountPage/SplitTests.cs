@@ -57,6 +57,21 @@ public sealed class SplitTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task Shares_add_up_to_the_cent_when_the_asker_has_none()
+    {
+        await using Club club = await Club.StartAsync(Flat[..4]);
+        await using Visit ann = await OnPhoneAsync(club, "ann");
+        await ann.PressAsync("Split a bill");
+        await FillAsync(ann, "Tea", "10.01");
+
+        await ann.Page.GetByLabel("You", new() { Exact = true }).UncheckAsync();
+        await ann.SeeAsync("2 people, 10.01 in all.");
+        await ann.TypeAsync("Share of bob", "5");
+        await ann.TypeAsync("Share of cy", "5");
+        await ann.SeeAsync("The shares add up to 10.00, not 10.01.");
+    }
+
+    [BrowserFact]
     public async Task A_split_whose_answer_is_lost_asks_nobody_twice_when_it_is_entered_again()
     {
         await using Club club = await Club.StartAsync(Flat);
