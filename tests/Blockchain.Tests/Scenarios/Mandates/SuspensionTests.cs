@@ -4,9 +4,11 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Protocol.Bank;
 using Blockchain.Infrastructure.Keys;
 using Blockchain.Tests.Client;
 using Blockchain.Tests.Core.Network;
+using Blockchain.Tests.Scenarios.Bookkeeping;
 using Blockchain.Tests.Scenarios.Operations;
 
 namespace Blockchain.Tests.Scenarios.Mandates;
@@ -39,6 +41,25 @@ public sealed class SuspensionTests
         _network.Clients[1].Happened<ClientEvent.Settled>().Select(each => each.Block.Outcome)
             .Should().Equal(Outcome.Success, Outcome.PayerSuspended);
         _network[3].Ledger.Collections.FindFailure(2, "dues").Should().NotBeNull();
+    }
+
+    [Theory]
+    [InlineData(Block.MandateFormat, Refusal.Recovering)]
+    [InlineData(Block.ClaimFormat, null)]
+    public void A_collection_waits_for_the_format_that_can_record_its_abort(byte format, Refusal? refusal)
+    {
+        SampleBooks books = SampleBooks.InFormat(format);
+        BankContext context = new(new BankState(books.State, books.State.BankKey, Money.Zero, 3_000, _ => null!)
+        {
+            Policy = BankPolicy.Default with { Suspended = [books.State.Find(2)!.Name] },
+        });
+        Roster roster = new(context);
+        Reconciliation bank = new(
+            context, new TestSignatures(), roster, new CommitLog(context, roster), new JoinQueue(context));
+        SuspensionRules rules = new(books.State, bank.Gate);
+
+        rules.Check(books.Sign(books.Collection(2, 1, 1_00, "dues"))).Should().Be(refusal);
+        rules.Check(books.Sign(books.Collection(3, 1, 1_00, "dues"))).Should().BeNull();
     }
 
     [Fact]
