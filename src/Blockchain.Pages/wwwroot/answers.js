@@ -17,9 +17,11 @@ const read = (text, wanted) =>
 /** @param {string} text @param {string} other @param {string[]} names */
 const agree = (text, other, ...names) => names.every(name => read(text, name).join(" ") === read(other, name).join(" "));
 
-/** Whether a scenario keeps a line of another's explanation, or its question with the correct choice.
+/** Whether a scenario keeps a line of another's explanation, or its correct choice with its question or its
+ * other choices.
  * @param {string} text @param {string} other */
-const keepsAnswer = (text, other) => read(text, "correct").length > 0 && agree(text, other, "question", "correct")
+const keepsAnswer = (text, other) =>
+    read(text, "correct").length > 0 && ["question", "guess"].some(name => agree(text, other, name, "correct"))
     || read(text, "answer").some(line => read(other, "answer").includes(line) || agree(text, other, "answer"));
 
 /**
@@ -29,12 +31,14 @@ const keepsAnswer = (text, other) => read(text, "correct").length > 0 && agree(t
  * @param {boolean} hasRun False if `before` could not be played. Correcting it then changes no run.
  */
 export function questionAfterEdit(text, before, parameter, hasRun) {
-    const keepsChoices = read(text, "correct").length > 0 && agree(text, before, "guess", "correct");
-    if (!agree(text, before, "question") && !keepsChoices && !keepsAnswer(text, before)) {
+    const isSameRun = runOf(text) === runOf(before);
+    if (!isSameRun && !agree(text, before, "question") && !keepsAnswer(text, before)) {
         return null;
     }
-    const isUnconfirmed = parameter === "asked" && !agree(text, before, "question", "correct", "answer");
-    return isUnconfirmed || hasRun && runOf(text) !== runOf(before) ? "withheld" : parameter;
+    const isOutdated = parameter === "asked"
+        ? !isSameRun || !agree(text, before, "question", "correct", "answer")
+        : hasRun && !isSameRun;
+    return isOutdated ? "withheld" : parameter;
 }
 
 /** Whether a scenario's answer may have been written for another run. A file can be an edited copy of a lesson.

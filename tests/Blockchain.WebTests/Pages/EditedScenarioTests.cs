@@ -104,7 +104,7 @@ public sealed class EditedScenarioTests(Chromium browser)
         [
             edited, $"{edited}disk 9ms", edited.Replace("answer", "#"), edited.Replace("Only", "Also"),
             Own.Replace("Only", "Also"), edited.Replace("correct 1", "correct 3"), edited.Replace("Who", "What"),
-            edited.Replace("Only", "Just"),
+            edited.Replace("Only", "Just"), Regex.Replace(edited, "(?m)^(?!at)", "#"), edited,
             edited.Replace("2 pays", "2 pais"), rewritten, edited,
         ])
         {
@@ -148,6 +148,7 @@ public sealed class EditedScenarioTests(Chromium browser)
 
     [BrowserTheory]
     [InlineData("(?m)^answer.*$", "")]
+    [InlineData("(?m)^(answer|question).*$", "question Why?")]
     [InlineData(@"(?m)^question.*$|\r?\nanswer(?= +concurrent)", "question Why?")]
     public async Task A_lessons_choice_or_rewrapped_answer_is_withheld_from_an_edited_file(string cut, string added)
     {
