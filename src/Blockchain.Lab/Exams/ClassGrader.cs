@@ -12,6 +12,8 @@ public sealed class ClassGrader(Grader grader, bool acceptsTimeouts, Action<stri
     public const string Advice = "Grade again on an idle machine, or with a higher --timeout or --time-limit. If the "
         + "program is at fault, add --accept-timeouts";
 
+    private const string PlanAdvice = "give commands that name its source file in --plan";
+
     // Every step holds it for reading, and a retry for writing.
     private readonly ReaderWriterLockSlim _machine = new();
 
@@ -59,7 +61,7 @@ public sealed class ClassGrader(Grader grader, bool acceptsTimeouts, Action<stri
 
         // The teacher's commands may have a typo, or be meant for another language.
         Submission Doubted(TeacherCommands failed) => (Missing(failed) ?? Missing(submission.Given)) is { } name
-            ? submission with { Obstacle = $"it has no {name}. Give commands that name its source file in --plan" }
+            ? submission with { Obstacle = $"it has no {name}. Correct the command, or {PlanAdvice}" }
             : submission;
 
         string? Missing(TeacherCommands commands) =>

@@ -33,7 +33,8 @@ public sealed partial record TeacherCommands(string? Run, string? Build)
     /// <param name="original">Where paths that start with ../ lead from.</param>
     public string? MissingSource(string folder, string original)
     {
-        ILookup<bool, string> byIsShared = Words().Where(word => SourceName().IsMatch(word))
+        ILookup<bool, string> byIsShared = Words().Select(word => word.Split('=')[^1])
+            .Where(word => SourceName().IsMatch(word))
             .ToLookup(path => Path.IsPathRooted(path) || ParentPath().IsMatch(path));
         return byIsShared[true].FirstOrDefault(path => !File.Exists(Path.GetFullPath(path, original)))
             ?? (!byIsShared[false].Any(path => File.Exists(Path.Combine(folder, path)))

@@ -202,6 +202,7 @@ public sealed class LabKnownGradeTests : IDisposable
             ("true", "python3 /missing/runner.py node.py", "NOT GRADED: it has no /missing/runner.py"),
             ("false", "python3 out/node.py", "NOT GRADED: it has no out/node.py"),
             ("python3 -m py_compile node.py", "python3 out/node.py", "bob,0,0,"),
+            ("true --script=../build.sh", "python3 node.py", "bob,0,0,"),
             ("sh \"../build.sh\"", "python3 node.py", "bob,0,0,"),
         ];
 
