@@ -64,7 +64,16 @@ internal static class OutcomeTable
         Client("collect $id 1 --key $id"),
         Client("collect \"~/list.csv\"") with { Prepare = cell => WriteListAsync(cell, "from"), Entries = 2 },
         Client("collect --owed") with { Prepare = OweAsync },
-        Client("owed forgive $id") with { Prepare = OweAsync },
+        Client("owed forgive $id") with
+        {
+            // On the shared bank, the row above would collect this claim.
+            Prepare = async cell =>
+            {
+                await cell.UseOwnBank().StartAsync("bank");
+                await cell.Server.StartClientAsync();
+                await OweAsync(cell);
+            },
+        },
         Client("allow $id 1 --key $id"),
         Client("guardians 1 $id --key $id"),
         Client("display-name $id --key $id"),
