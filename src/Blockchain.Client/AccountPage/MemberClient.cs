@@ -303,6 +303,9 @@ public sealed class MemberClient(ClientOptions options, IPagePlatform platform, 
         {
             IntegrityException => "damaged",
             StoreFaultException { IsOtherLedger: true } => "other-ledger",
+
+            // A tab has no TLS pin to fail: the listener itself has named another bank's key.
+            WrongKeyException when OperatingSystem.IsBrowser() => "other-ledger",
             CliException { ExitCode: ExitCode.Integrity } => "alarm",
             CliException { InnerException: ApiException refused }
                 when refused.Type == ProblemTypes.Of(JoinRefusal.UpgradeRequired) => "upgrade-required",

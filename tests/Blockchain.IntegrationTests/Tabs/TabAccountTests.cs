@@ -119,10 +119,16 @@ public sealed class TabAccountTests(Chromium browser)
         await using WebBank bank = await WebBank.CreateAsync("--tls", WebBank.RealBooks);
         await using Phone maria = new(browser);
         await maria.JoinAsync(bank, "maria");
-        await maria.PayAliceAsync("seeds");
-        await maria.ReviewPaymentAsync("alice", "1", "late");
-        await bank.StartSuccessorAsync();
-        await maria.ConfirmAsync("Waiting");
+        await using (ProcessRunner slow =
+            ProcessRunner.Start(bank.Office, "client", "--name", "alice", "--delay", "60s"))
+        {
+            await slow.SendLineAsync("peers\nbalance");
+            await slow.WaitForOutputAsync("10.00");
+            await maria.ReviewPaymentAsync("alice", "1", "late");
+            await maria.ConfirmAsync("Waiting");
+            await maria.SeeAsync("Waiting for alice's device.");
+            await bank.StartSuccessorAsync();
+        }
 
         await maria.SeeAsync("serves another ledger");
         await maria.SeeAsync("The new ledger will not take a pending payment");
@@ -136,6 +142,19 @@ public sealed class TabAccountTests(Chromium browser)
         await maria.OnAsync("Your account is ready");
         await maria.PayAliceAsync("late");
         (await bank.MemosAsync()).Should().Equal("late");
+    }
+
+    [TabFact]
+    public async Task An_idle_tab_of_a_replaced_ledger_says_so_and_suggests_no_lost_key()
+    {
+        await using WebBank bank = await WebBank.CreateAsync("--tls", WebBank.RealBooks);
+        await using Phone maria = new(browser);
+        await maria.JoinAsync(bank, "maria");
+
+        await bank.StartSuccessorAsync();
+
+        await maria.OnAsync("Your bank is no longer here");
+        await maria.SeeAsync("you need a new personal invitation");
     }
 
     [TabFact]
