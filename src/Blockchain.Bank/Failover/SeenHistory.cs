@@ -204,7 +204,7 @@ public sealed class SeenHistory
         long committed = 0;
         try
         {
-            Replay.Ledger.Follow(ReadAndKeep);
+            Replay.Ledger.Follow(ReadAndKeep, replayed.Count == 0 ? ledger.ReadCheckpoint() : null);
         }
         catch (IntegrityException) when (ledger.ReadServerId() != _serverId)
         {

@@ -13,6 +13,9 @@ public interface ISharedLedger
     /// <inheritdoc cref="ILedgerStore.ReadPolicy"/>
     string? ReadPolicy();
 
+    /// <inheritdoc cref="ILedgerReader.ReadCheckpoint"/>
+    Checkpoint? ReadCheckpoint();
+
     /// <summary>Identifies the running database server. No commit is lost while this stays the same.</summary>
     string ReadServerId();
 }

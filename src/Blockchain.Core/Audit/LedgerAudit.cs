@@ -9,16 +9,17 @@ namespace Blockchain.Core.Audit;
 /// Feed it with records in order, then ask <see cref="Finish"/>. It reports the first fault and reads on only to know
 /// the hashes, so that <see cref="LedgerComparison"/> can say where two ledgers part.
 /// </summary>
-/// <param name="later">Takes the claims of whole requests instead of having them checked at once: a host checks them on
-/// all its cores and reports those that do not hold with <see cref="Reject"/>, all before <see cref="Finish"/>.</param>
-public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim>? later = null)
+/// <param name="later">Takes the claims of all signed blocks instead of having them checked at once: a host checks them
+/// on all its cores and reports those that do not hold with <see cref="Reject"/>, all before <see cref="Finish"/>.
+/// </param>
+public sealed class LedgerAudit(ISignatureScheme signatures, Action<SignatureClaim>? later = null)
 {
     private readonly List<Block.Payment> _request = [];
     private Hash _head = Hash.Empty;
     private Hash _wholeHead = Hash.Empty;
     private AuditCounts _whole;
     private long _transfers;
-    private RequestClaim? _rejected;
+    private SignatureClaim? _rejected;
 
     /// <summary>The replay of the blocks before the first fault.</summary>
     public LedgerState Ledger { get; } = new();
@@ -53,7 +54,7 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
 
     /// <summary>Says that a claim does not hold. Claims are made before anything behind them is judged, so the earliest
     /// of them comes before every other fault.</summary>
-    public void Reject(RequestClaim claim)
+    public void Reject(SignatureClaim claim)
     {
         if (_rejected is null || claim.Start < _rejected.Start)
         {
@@ -127,13 +128,45 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
             unfinished,
             Fault is null ? checkpoint : null,
             Fault)
-        { Deposits = counts.Deposits, Withdrawals = counts.Withdrawals, Format = Ledger.Format };
+        {
+            Deposits = counts.Deposits,
+            Withdrawals = counts.Withdrawals,
+            Format = _rejected?.Before.Format ?? Ledger.Format,
+        };
+    }
+
+    /// <summary>Checks that the bank has signed a checkpoint, and that it fits the blocks so far.</summary>
+    public void CheckCheckpoint(Checkpoint checkpoint)
+    {
+        if (Hashes.Count == 0 || checkpoint.Index >= Hashes.Count)
+        {
+            Fail(
+                Hashes.Count,
+                AuditFaultKind.WrongCheckpoint,
+                $"the ledger ends before it, and the bank has signed one that reaches block {checkpoint.Index}");
+        }
+        else if (Hashes[(int)checkpoint.Index] is var given && given != checkpoint.Hash)
+        {
+            Fail(
+                checkpoint.Index,
+                AuditFaultKind.WrongCheckpoint,
+                $"the bank signed hash {checkpoint.Hash.Beside(given)} for this block and the ledger gives "
+                    + $"{given.Beside(checkpoint.Hash)}, so it or a block before it was changed");
+        }
+        else if (Ledger.Count > 0 && !checkpoint.IsSignedBy(Ledger.BankKey, Ledger.LedgerId, signatures))
+        {
+            Fail(
+                checkpoint.Index,
+                AuditFaultKind.UnsignedCheckpoint,
+                "the checkpoint at this block does not carry the signature of the bank of this ledger");
+        }
     }
 
     private AuditCounts Counts => new(_transfers, Ledger.Accounts.Count, Ledger.Total)
     {
         Deposits = Ledger.Deposits,
         Withdrawals = Ledger.Withdrawals,
+        Format = Ledger.Format,
     };
 
     private void Link(ReadOnlySpan<byte> canonical)
@@ -190,11 +223,13 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
             CloseRequest();
         }
 
-        if (block is not Block.Payment && BlockGroup.Check([block], Ledger, signatures) != LedgerFault.None)
+        if (block is not Block.Payment and { Signer: not null })
         {
-            Fail(index, AuditFaultKind.BadSignature, block is Block.KeyChange change
-                ? $"the new key of account {change.Account} is not signed with the previous key"
-                : $"the signature of this {block.Kind} block is invalid");
+            Claim(index, [block]);
+        }
+
+        if (Fault is not null)
+        {
             return;
         }
 
@@ -222,50 +257,23 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
     {
         (_wholeHead, _whole) = (Ledger.Head, Counts);
         History.EndGroup(_whole);
-        if (_request.Count == 0)
+        if (_request.Count > 0)
         {
-            return;
+            Claim(Ledger.Count - _request.Count, [.. _request]);
+            _request.Clear();
         }
-
-        if (later is not null)
-        {
-            later(Claim());
-        }
-        else if (!_request[0].GetRequiredSignature(Ledger.LedgerId, _request).IsValid(Ledger, signatures))
-        {
-            Reject(Claim());
-        }
-
-        _request.Clear();
-
-        RequestClaim Claim() => new(
-            Ledger.Count - _request.Count, SignedRequest.Of(_request), Ledger.LedgerId,
-            Ledger.Find(_request[0].Key.Token.Client)!.PublicKey, Counts);
     }
 
-    private void CheckCheckpoint(Checkpoint checkpoint)
+    private void Claim(long start, Block[] group)
     {
-        if (Hashes.Count == 0 || checkpoint.Index >= Hashes.Count)
+        SignatureClaim claim = new(start, group, Ledger.LedgerId, BlockGroup.FindKey(group[0], Ledger), Counts);
+        if (later is not null)
         {
-            Fail(
-                Hashes.Count,
-                AuditFaultKind.WrongCheckpoint,
-                $"the ledger ends before it, and the bank has signed one that reaches block {checkpoint.Index}");
+            later(claim);
         }
-        else if (Hashes[(int)checkpoint.Index] is var given && given != checkpoint.Hash)
+        else if (!claim.Holds(signatures))
         {
-            Fail(
-                checkpoint.Index,
-                AuditFaultKind.WrongCheckpoint,
-                $"the bank signed hash {checkpoint.Hash.Beside(given)} for this block and the ledger gives "
-                    + $"{given.Beside(checkpoint.Hash)}, so it or a block before it was changed");
-        }
-        else if (Ledger.Count > 0 && !checkpoint.IsSignedBy(Ledger.BankKey, Ledger.LedgerId, signatures))
-        {
-            Fail(
-                checkpoint.Index,
-                AuditFaultKind.UnsignedCheckpoint,
-                "the checkpoint at this block does not carry the signature of the bank of this ledger");
+            Reject(claim);
         }
     }
 }

@@ -77,6 +77,10 @@ public abstract class Block
     /// bytes).</summary>
     public Hash HashAfter(Hash previous) => Hash.Link(previous, Canonical.Span);
 
+    /// <summary>The account that must have signed it, or <see cref="Limits.Bank"/>; null if it needs no signature.
+    /// </summary>
+    public abstract int? Signer { get; }
+
     /// <summary>The signature that must verify before this block counts; null if it needs none.</summary>
     /// <param name="ledger">Hash of the ledger's first block.</param>
     /// <param name="group">All blocks of its <see cref="BlockGroup"/>.</param>
@@ -175,6 +179,9 @@ public abstract class Block
         private protected override byte KindCode => Code;
 
         /// <inheritdoc/>
+        public override int? Signer => null;
+
+        /// <inheritdoc/>
         public override RequiredSignature? GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group) => null;
 
         internal static Open Read(ref CanonicalReader reader, int epoch, BlockKey key)
@@ -221,6 +228,9 @@ public abstract class Block
         public override ImmutableArray<int> AffectedAccounts => [];
 
         private protected override byte KindCode => Code;
+
+        /// <inheritdoc/>
+        public override int? Signer => null;
 
         /// <inheritdoc/>
         public override RequiredSignature? GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group) => null;
@@ -334,11 +344,13 @@ public abstract class Block
         private protected override byte KindCode => Code;
 
         /// <inheritdoc/>
+        public override int? Signer => Key.Token.Client;
+
+        /// <inheritdoc/>
         public override RequiredSignature GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group)
         {
             Payment first = (Payment)group[0];
-            return new RequiredSignature(
-                first.Key.Token.Client, first.DigestOf(ledger, group), first.Owner!.Value.Signature);
+            return new RequiredSignature(first.DigestOf(ledger, group), first.Owner!.Value.Signature);
         }
 
         /// <summary>The bytes that the owner signs for the request that starts with this block, and their digest,
@@ -492,8 +504,11 @@ public abstract class Block
         private protected override byte KindCode => Code;
 
         /// <inheritdoc/>
+        public override int? Signer => IsRecovery ? null : Account;
+
+        /// <inheritdoc/>
         public override RequiredSignature? GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group) =>
-            IsRecovery ? null : new(Account, Digest(ledger, Account, PublicKey), Signature);
+            IsRecovery ? null : new(Digest(ledger, Account, PublicKey), Signature);
 
         /// <summary>SHA-256 of what the holder of the key before signs.</summary>
         /// <param name="ledger">Hash of the ledger's first block.</param>

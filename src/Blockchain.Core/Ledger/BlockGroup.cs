@@ -16,6 +16,14 @@ public static class BlockGroup
     public static bool IsFull(Block first, int count) =>
         first is not Block.Payment { Owner: { } owner } || count == owner.Transfers;
 
+    /// <summary>The key that must have signed a group; null if the ledger before it has no such signer.</summary>
+    public static PublicKey? FindKey(Block first, LedgerState ledger) => first.Signer switch
+    {
+        null => null,
+        Limits.Bank => ledger.BankKey,
+        int account => ledger.Find(account)?.PublicKey,
+    };
+
     /// <summary>Checks that the blocks are one complete group with the signature that it requires.</summary>
     public static LedgerFault Check(IReadOnlyList<Block> group, LedgerState ledger, ISignatureScheme signatures)
     {
@@ -30,7 +38,7 @@ public static class BlockGroup
             return LedgerFault.UnfinishedRequest;
         }
 
-        return first.GetRequiredSignature(ledger.LedgerId, group)?.IsValid(ledger, signatures) == false
+        return first.GetRequiredSignature(ledger.LedgerId, group)?.IsValid(FindKey(first, ledger), signatures) == false
             ? LedgerFault.BadSignature
             : LedgerFault.None;
     }

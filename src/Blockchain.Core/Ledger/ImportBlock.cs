@@ -91,8 +91,11 @@ public sealed class ImportBlock : Block
     private protected override byte KindCode => Code;
 
     /// <inheritdoc/>
+    public override int? Signer => Terms.Account;
+
+    /// <inheritdoc/>
     public override RequiredSignature GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group) =>
-        new(Terms.Account, Terms.Digest(ledger), Signature);
+        new(Terms.Digest(ledger), Signature);
 
     private protected override void WriteBody(CanonicalWriter writer)
     {

@@ -60,8 +60,11 @@ public sealed class OperatorBlock : Block
         new(Epoch, Key, UnixMs, Order, sign(Digest(ledger))) { Format = Format };
 
     /// <inheritdoc/>
+    public override int? Signer => Limits.Bank;
+
+    /// <inheritdoc/>
     public override RequiredSignature GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group) =>
-        new(Limits.Bank, Digest(ledger), Signature);
+        new(Digest(ledger), Signature);
 
     private protected override void WriteBody(CanonicalWriter writer)
     {

@@ -9,12 +9,12 @@ namespace Blockchain.Infrastructure.Audit;
 public sealed class ParallelAudit
 {
     private const int ClaimsAtOnce = 64;
-    private const int TransfersAtOnce = 4_096;
+    private const int BlocksAtOnce = 4_096;
     private static readonly int MaxChecks = 2 * Environment.ProcessorCount;
 
-    private readonly Queue<Lazy<RequestClaim?>> _checks = [];
-    private readonly List<RequestClaim> _claims = [];
-    private int _transfers;
+    private readonly Queue<Lazy<SignatureClaim?>> _checks = [];
+    private readonly List<SignatureClaim> _claims = [];
+    private int _blocks;
 
     /// <summary>Makes an audit that has seen nothing yet.</summary>
     public ParallelAudit() => Ledger = new LedgerAudit(SharedKeyCache.Scheme, Take);
@@ -25,8 +25,8 @@ public sealed class ParallelAudit
     /// <summary>Whether to leave the other cores to a bank that runs in this process.</summary>
     public bool UsesOneCore { get; init; }
 
-    /// <summary>How many of the first blocks an earlier audit has checked. The signatures of their requests are
-    /// skipped, so the caller must know from a hash that they are the same blocks.</summary>
+    /// <summary>How many of the first blocks an earlier audit has checked. Their signatures are skipped, so the
+    /// caller must know from a hash that they are the same blocks.</summary>
     public long CheckedBlocks { get; init; }
 
     /// <summary>Audits records and waits for everything that was started.</summary>
@@ -57,7 +57,7 @@ public sealed class ParallelAudit
         }
     }
 
-    private void Take(RequestClaim claim)
+    private void Take(SignatureClaim claim)
     {
         if (claim.Start < CheckedBlocks)
         {
@@ -65,8 +65,8 @@ public sealed class ParallelAudit
         }
 
         _claims.Add(claim);
-        _transfers += claim.Request.Transfers.Count;
-        if (_claims.Count >= ClaimsAtOnce || _transfers >= TransfersAtOnce)
+        _blocks += claim.Blocks.Count;
+        if (_claims.Count >= ClaimsAtOnce || _blocks >= BlocksAtOnce)
         {
             Start();
         }
@@ -84,10 +84,10 @@ public sealed class ParallelAudit
             Finish(_checks.Dequeue());
         }
 
-        RequestClaim[] claims = [.. _claims];
+        SignatureClaim[] claims = [.. _claims];
         _claims.Clear();
-        _transfers = 0;
-        Lazy<RequestClaim?> check = new(() => RequestClaim.FindFalse(claims, SharedKeyCache.Scheme));
+        _blocks = 0;
+        Lazy<SignatureClaim?> check = new(() => Array.Find(claims, claim => !claim.Holds(SharedKeyCache.Scheme)));
         _checks.Enqueue(check);
         if (!UsesOneCore)
         {
@@ -95,7 +95,7 @@ public sealed class ParallelAudit
         }
     }
 
-    private void Finish(Lazy<RequestClaim?> check)
+    private void Finish(Lazy<SignatureClaim?> check)
     {
         if (check.Value is { } claim)
         {

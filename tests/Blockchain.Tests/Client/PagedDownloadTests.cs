@@ -231,7 +231,7 @@ public sealed class PagedDownloadTests : IDisposable
         {
             if (block is Block.Payment && block.GetRequiredSignature(_hashes[0], [block]) is { } signed)
             {
-                required.Add((replay.Find(signed.Signer)!.PublicKey, signed.Digest));
+                required.Add((replay.Find(block.Signer!.Value)!.PublicKey, signed.Digest));
             }
 
             replay.TryAppend(block);
@@ -321,18 +321,5 @@ public sealed class PagedDownloadTests : IDisposable
         T output = _outputs.OfType<T>().Should().ContainSingle().Subject;
         _outputs.Remove(output);
         return output;
-    }
-
-    private sealed class CountingScheme : ISignatureScheme
-    {
-        private readonly EcdsaP256 _scheme = new();
-
-        public int Checks { get; private set; }
-
-        public bool Verify(PublicKey key, Hash digest, Signature signature)
-        {
-            Checks++;
-            return _scheme.Verify(key, digest, signature);
-        }
     }
 }

@@ -20,6 +20,8 @@ internal sealed class ReplicatedDatabase : ISharedLedger, ILossTable
     /// <summary>The number of commits since the ledger was created, less those that were lost.</summary>
     public int Position => _commits.Count;
 
+    public Checkpoint? Checkpoint { get; set; }
+
     public Snapshot Now => _commits[^1];
 
     public ILossTable Losses => this;
@@ -39,6 +41,8 @@ internal sealed class ReplicatedDatabase : ISharedLedger, ILossTable
     public IReadOnlyList<StoredRow> Read(long from, int count) => [.. Look().Rows.Skip((int)from).Take(count)];
 
     public string? ReadPolicy() => Look().Policy;
+
+    public Checkpoint? ReadCheckpoint() => Checkpoint;
 
     public string ReadServerId()
     {

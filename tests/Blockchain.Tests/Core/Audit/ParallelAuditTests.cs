@@ -3,6 +3,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Infrastructure.Audit;
 using Blockchain.Tests.Audit;
+using Blockchain.Tests.Format;
 
 namespace Blockchain.Tests.Core.Audit;
 
@@ -37,6 +38,36 @@ public sealed class ParallelAuditTests
         report.Fault!.Kind.Should().Be(AuditFaultKind.BadSignature);
         report.Fault.Index.Should().Be(StartOf(3));
         report.Should().Be(OneByOne(records));
+    }
+
+    [Fact]
+    public void Every_kind_of_signature_is_left_to_the_host()
+    {
+        CountingScheme own = new();
+        List<SignatureClaim> claims = [];
+        LedgerAudit audit = new(own, claims.Add);
+
+        Hashed(EveryKind.Blocks).ForEach(record => audit.Add(record));
+
+        (audit.Fault, own.Checks).Should().Be((null, 0));
+        claims.Select(claim => (int)claim.Start).Should().Equal(EveryKind.Signed);
+        claims.Select(claim => claim.Blocks[0].GetType()).Distinct().Should().BeEquivalentTo(
+            [typeof(Block.Payment), typeof(Block.KeyChange), typeof(OperatorBlock), typeof(ImportBlock)]);
+    }
+
+    [Fact]
+    public void A_false_signature_of_any_kind_comes_before_every_later_fault()
+    {
+        foreach (int index in EveryKind.Signed)
+        {
+            List<RawBlock> records = Hashed(EveryKind.Forged([.. EveryKind.Signed.Where(each => each >= index)]));
+            records.Add(records[^1]);
+
+            (AuditReport report, AuditReport expected) = (OnAllCores(records), OneByOne(records));
+
+            (report.Fault?.Index, report.Fault?.Kind).Should().Be((index, AuditFaultKind.BadSignature));
+            report.Should().Be(expected);
+        }
     }
 
     [Fact]
