@@ -15,7 +15,6 @@ internal sealed class OrderRunner(BankService service)
         + "behind HTTPS, and start the bank with that address as --web-url (docs/setup.md).";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
 
     public static ApiException Conflict(string type, string message) =>
         new(StatusCodes.Status409Conflict, ProblemTypes.Prefix + type, "The order is refused", message);
@@ -92,17 +91,8 @@ internal sealed class OrderRunner(BankService service)
     {
         long started = service.Time.GetTimestamp();
         long count = 0;
-        T? result;
-        while ((result = await service.ReadAsync(TryChange, cancel)) is null)
-        {
-            await Task.Delay(PollInterval, service.Time, cancel);
-        }
-
-        while (await service.ReadAsync(bank => bank.DurableCount < count, cancel))
-        {
-            await Task.Delay(PollInterval, service.Time, cancel);
-        }
-
+        T result = await service.RetryAsync(TryChange, static bank => bank.IsComplete && bank.IsOrderDue, cancel);
+        await service.UntilAsync(bank => bank.DurableCount >= count, cancel);
         return result;
 
         T? TryChange(BankProcess bank)

@@ -17,7 +17,6 @@ namespace Blockchain.Bank.Web;
 internal static class KeyEndpoints
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(12);
-    private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Adds the route.</summary>
     public static void MapKeys(this IEndpointRouteBuilder app) =>
@@ -101,15 +100,14 @@ internal static class KeyEndpoints
         using CancellationTokenSource both = CancellationTokenSource.CreateLinkedTokenSource(cancel, patience.Token);
         try
         {
-            bool isTaken = service.TryReceive(new BankInput.ChangeKey(key));
-            while (isTaken && service.FindKey(key.Account) == before)
+            if (!service.TryReceive(new BankInput.ChangeKey(key)))
             {
-                await Task.Delay(LookAgain, time, both.Token);
+                return Busy();
             }
 
-            return !isTaken ? Busy()
-                : service.FindKey(key.Account) == key.PublicKey
-                    ? await ConfirmAsync(service, invitations, key.Account, cancel)
+            await service.UntilAsync(_ => service.FindKey(key.Account) != before, both.Token);
+            return service.FindKey(key.Account) == key.PublicKey
+                ? await ConfirmAsync(service, invitations, key.Account, cancel)
                 : BankProblems.BadSignature("the account's key was replaced meanwhile.");
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
