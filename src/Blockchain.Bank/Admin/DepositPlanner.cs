@@ -55,7 +55,8 @@ internal sealed class DepositPlanner
                 {
                     Withdrawals = [.. bank.Ledger.Outflows.Where(each => each.Terms is TransferTerms.Withdrawal)],
                 },
-                new DepositOverlap(bank.Ledger, prefix), MoneyBooks.Of(bank, PageKeys.IsFromPage)),
+                new DepositOverlap(bank.Ledger, prefix),
+                MoneyBooks.Of(bank, static each => PageKeys.IsFromPage(each.PaymentKey))),
             cancel);
         DepositPlanner planner = new(ledger.Keyed, date, body);
         AmountList list = DepositPlan.Errors.Parse(() => AmountList.Parse(

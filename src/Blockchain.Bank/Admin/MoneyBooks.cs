@@ -11,8 +11,8 @@ internal static class MoneyBooks
 {
     public static int CountDeposits(LedgerState ledger) => ledger.KeyedDeposits.Count + ledger.UnkeyedDeposits.Count;
 
-    /// <param name="hasKey">Chooses the deposits and withdrawals.</param>
-    public static MoneyBook Of(BankProcess bank, Func<string, bool> hasKey)
+    /// <param name="isWanted">Chooses the deposits and withdrawals.</param>
+    public static MoneyBook Of(BankProcess bank, Func<Transfer, bool> isWanted)
     {
         LedgerState ledger = bank.Ledger;
 
@@ -37,7 +37,7 @@ internal static class MoneyBooks
 
         MoneyEntry[] EntriesOf(IEnumerable<Transfer> transfers, Func<Transfer, int> account) =>
         [
-            .. transfers.Where(each => hasKey(each.PaymentKey)).Select(each => new MoneyEntry(
+            .. transfers.Where(isWanted).Select(each => new MoneyEntry(
                 $"{each.Id}", ledger.Find(account(each))!.Name, ValueOf(each.Amount),
                 ValueOf(ledger.FindReversible(each.Id)?.Remaining ?? each.Amount), ledger.FindValueDate(each.Id),
                 DerivedKeys.DateOf(each), each.Memo, each.PaymentKey)),

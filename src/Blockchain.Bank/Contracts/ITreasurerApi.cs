@@ -22,6 +22,10 @@ internal interface ITreasurerApi : IDisposable
     [Get(Money)]
     Task<MoneyBook> GetMoneyAsync(CancellationToken cancellationToken);
 
+    /// <summary>The same with only one account's deposits and withdrawals.</summary>
+    [Get(Money)]
+    Task<MoneyBook> GetMoneyOfAsync(int account, CancellationToken cancellationToken);
+
     /// <summary>Checks a list of members, and imports nothing.</summary>
     [Post(Members)]
     Task<MemberReview> ReviewMembersAsync([Body] SheetBody body, CancellationToken cancellationToken);

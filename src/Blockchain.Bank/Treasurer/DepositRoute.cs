@@ -25,7 +25,7 @@ internal sealed class DepositRoute(AdminLink link, DownloadMemory memory, Treasu
             };
             BookingDto plan = await bank.Admin.DepositAsync(body with { DryRun = true }, bank.Stopping);
             FieldText.ParseAmount(order.Amount, out Money amount);
-            MoneyBook book = await bank.Page.GetMoneyAsync(bank.Stopping);
+            MoneyBook book = await bank.Page.GetMoneyOfAsync(plan.Id, bank.Stopping);
             string[] questions = plan.Block is not null ? []
                 : [.. FindTwin(book, order, plan.Name, MoneyBooks.ValueOf(amount)), .. FindOpening(book, order, plan)];
             if (plan.Block is not null || order.Reviewed is null || questions.Except(order.Reviewed).Any())

@@ -91,7 +91,7 @@ internal sealed class MemberRoutes(AdminLink link, LeaverReader readLeaver, Trea
         {
             CloseBody body = new(request.Account) { Strict = false };
             BookingDto plan = await bank.Admin.CloseAsync(body with { DryRun = true }, bank.Stopping);
-            MoneyAccount[] accounts = (await bank.Page.GetMoneyAsync(bank.Stopping)).Accounts;
+            MoneyAccount[] accounts = (await bank.Page.GetMoneyOfAsync(plan.Id, bank.Stopping)).Accounts;
             string[] doubts =
             [
                 .. accounts.Where(each => each.Name == plan.Name && each.Payers > 0).Select(each =>

@@ -95,8 +95,10 @@ internal static class AdminEndpoints
     {
         Importer importer = services.GetRequiredService<Importer>();
         InvitationLinks links = services.GetRequiredService<InvitationLinks>();
-        routes.MapGet(ITreasurerApi.Money, (CancellationToken cancel) =>
-            new OrderRunner(service).RunAsync(bank => MoneyBooks.Of(bank, static _ => true), cancel));
+        routes.MapGet(ITreasurerApi.Money, (int? account, CancellationToken cancel) =>
+            new OrderRunner(service).RunAsync(
+                bank => MoneyBooks.Of(bank, each => account is null || each.To == account || each.From == account),
+                cancel));
         routes.MapPost(ITreasurerApi.Members, importer.ReviewAsync);
         routes.MapPost(ITreasurerApi.Import, importer.ImportReviewedAsync);
         routes.MapGet(ITreasurerApi.Link, links.FindAsync);

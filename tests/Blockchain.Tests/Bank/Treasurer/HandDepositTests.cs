@@ -1,3 +1,4 @@
+using Blockchain.Bank.Contracts;
 using Blockchain.Bank.Treasurer;
 using Blockchain.Bank.Treasurer.Downloads;
 
@@ -21,6 +22,20 @@ public sealed class HandDepositTests
 
         doubted.Doubts.Should().ContainSingle().Which.Should().StartWith("The opening balances may include");
         (await desk.PostAsync<OrderAnswer>("deposit", order)).IsDone.Should().BeTrue();
+    }
+
+    [Fact]
+    public async Task The_bank_copies_only_the_deposits_of_the_account_that_is_asked_for()
+    {
+        await using Desk desk = await Desk.StartAsync();
+        int ann = (await desk.EnterAsync("cash", "ann", "24", "2026-05-03")).Booking.Id;
+        await desk.EnterAsync("cash", "bob", "24", "2026-05-03");
+        AdminLink link = new(desk.Site.Folder, () => true, log: null!, default);
+
+        MoneyBook book = await link.RunAsync(bank => bank.Page.GetMoneyOfAsync(ann, default), default);
+
+        book.Deposits.Should().ContainSingle().Which.Account.Should().Be("ann");
+        book.DepositCount.Should().Be(2);
     }
 
     [Fact]
