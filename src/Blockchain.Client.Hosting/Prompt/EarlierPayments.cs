@@ -63,9 +63,10 @@ internal sealed class EarlierPayments(IClientSession session)
     public async Task SettleAsync(TimeProvider time, CancellationToken cancellationToken)
     {
         HashSet<TransferId> ids = [.. session.Unfinished.Select(transfer => transfer.Id)];
+        using Lookout outcomes = new(session, time, Lookout.IsOutcome);
         while ((await _queries.PendingAsync()).Any(transfer => ids.Contains(transfer.Id)))
         {
-            await Task.Delay(BankWait.LookAgain, time, cancellationToken);
+            await outcomes.PauseAsync(BankWait.LookAgain, cancellationToken);
         }
     }
 }

@@ -20,12 +20,13 @@ public sealed class Farewell(IClientSession session, TimeProvider time, Action<s
     public async Task WaitAsync()
     {
         long since = time.GetTimestamp();
+        using Lookout outcomes = new(session, time, Lookout.IsOutcome);
         try
         {
             while (session.BankReachable && time.GetElapsedTime(since) < Patience
                 && (await _queries.PendingAsync()).Count > 0)
             {
-                await Task.Delay(BankWait.LookAgain, time);
+                await outcomes.PauseAsync(BankWait.LookAgain, CancellationToken.None);
             }
         }
         catch (OperationCanceledException)

@@ -74,6 +74,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     {
         session.Trace?.Interleave();
         long since = time.GetTimestamp();
+        using Lookout joins = new(session, time, Lookout.IsJoin);
         while (time.GetElapsedTime(since) < Patience && session.BankTrouble is null && !await IsSettledInAsync())
         {
             if (time.GetElapsedTime(since) > BankProbe.Fresh && await session.IsBankRestoringAsync())
@@ -86,7 +87,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 break;
             }
 
-            await Task.Delay(LookAgain, time, cancellationToken);
+            await joins.PauseAsync(LookAgain, cancellationToken);
         }
 
         await LookAsync();

@@ -204,6 +204,7 @@ public sealed class BankWait(
     /// <returns>Null once the client has what an operation needs; otherwise why the wait has ended.</returns>
     private async Task<Rejection?> JoinAsync(Needs needs, DownloadWatch download, CancellationToken cancellationToken)
     {
+        using Lookout joins = new(session, time, Lookout.IsJoin);
         session.Join();
         bool needsBank = needs is Needs.Bank or Needs.Membership;
         (string? refusal, string? place) = (null, null);
@@ -230,7 +231,7 @@ public sealed class BankWait(
                     place = Report(await _queries.ExplainWaitAsync(cancellationToken), place);
                 }
 
-                await Task.Delay(LookAgain / 5, time, cancellationToken);
+                await joins.PauseAsync(LookAgain / 5, cancellationToken);
                 continue;
             }
 
@@ -248,8 +249,8 @@ public sealed class BankWait(
                 refusal = Report(reason is null ? null : $"the bank is not accepting transfers: {reason}", refusal);
             }
 
-            // A join normally takes a few round trips, and a one-shot command waits for it.
-            await Task.Delay(waited < Doubt ? LookAgain / 10 : LookAgain, time, cancellationToken);
+            // No event tells that the link is up, and a one-shot command waits for it.
+            await joins.PauseAsync(waited < Doubt ? LookAgain / 10 : LookAgain, cancellationToken);
         }
 
         return null;

@@ -68,6 +68,7 @@ public sealed class CopyGuard(IClientSession session, TimeProvider time, Require
     {
         long since = time.GetTimestamp();
         BankWait wait = new(session, time, caller.Notice);
+        using Lookout joins = new(session, time, Lookout.IsJoin);
 
         // The link comes up a moment after the bank has admitted the client, so without one the bank is asked.
         while (await session.ReadAsync(process => process.Ledger.Format < format)
@@ -76,7 +77,7 @@ public sealed class CopyGuard(IClientSession session, TimeProvider time, Require
         {
             wait.Notice(time.GetElapsedTime(since));
             await session.EnrollAsync(caller.Cancellation);
-            await Task.Delay(BankWait.LookAgain, time, caller.Cancellation);
+            await joins.PauseAsync(BankWait.LookAgain, caller.Cancellation);
         }
     }
 
@@ -134,6 +135,8 @@ public sealed class CopyGuard(IClientSession session, TimeProvider time, Require
 
     private async Task<CopyState> ReachAsync(CopyLevel level, CancellationToken cancellation)
     {
+        using Lookout joins = new(session, time, Lookout.IsJoin);
+
         // A client that has stopped gets no more blocks, and refuses every transfer itself.
         while (await session.ReadAsync(process => process.Phase is not (ClientPhase.Stopped or ClientPhase.Leaving)))
         {
@@ -143,7 +146,7 @@ public sealed class CopyGuard(IClientSession session, TimeProvider time, Require
                 return state;
             }
 
-            await Task.Delay(AskEvery, time, cancellation);
+            await joins.PauseAsync(AskEvery, cancellation);
         }
 
         return State;
