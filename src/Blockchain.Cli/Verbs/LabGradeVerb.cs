@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.CommandLine;
 using Blockchain.Bookkeeping.Lists;
 using Blockchain.Core.Bytes;
@@ -264,10 +263,8 @@ internal static class LabGradeVerb
         List<string> details = [];
         List<Submission> all = [];
         bool hasFailures = false;
-        foreach ((Submission submission, IReadOnlyList<Verdict> verdicts) in Partitioner
-            .Create(Enumerable.Range(0, download.Count), EnumerablePartitionerOptions.NoBuffering)
-            .AsParallel().AsOrdered().WithCancellation(cancel).WithMergeOptions(ParallelMergeOptions.NotBuffered)
-            .Select(index => download.Use(index, one => grader.Grade(WithTools(one), levels), cancel)))
+        foreach ((Submission submission, IReadOnlyList<Verdict> verdicts) in SideBySide.Run(
+            download.Count, index => download.Use(index, one => grader.Grade(WithTools(one), levels), cancel), cancel))
         {
             details.Add(Details(submission, verdicts));
             all.Add(submission);

@@ -82,8 +82,8 @@ internal static class LabVerb
         Grader grader = new(options with { HasExample = html is not null }, LabSettings.Report, context.Stopping);
         List<Verdict> verdicts = [];
         // Side by side, since the lab and a program wait for each other most of the time.
-        foreach (Verdict verdict in levels.AsParallel().AsOrdered().WithCancellation(context.Stopping)
-            .WithMergeOptions(ParallelMergeOptions.NotBuffered).Select(level => grader.Grade(command!, level)))
+        foreach (Verdict verdict in SideBySide.Run(
+            levels.Length, index => grader.Grade(command!, levels[index]), context.Stopping))
         {
             // One mistake often breaks several levels: only the first is explained.
             bool isFirst = verdicts.TrueForAll(one => one.Broken is null);
