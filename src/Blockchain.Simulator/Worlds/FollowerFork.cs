@@ -57,13 +57,19 @@ internal static class FollowerFork
 
     public static void Check(World world)
     {
-        if (!world.Checks.IsBankExposed)
+        if (world.Checks.IsBankExposed)
+        {
+            world.Coverage.Count(Happening.FollowerFork);
+        }
+        else if (world.Clients.Any(client => HasForked(world.Bank.FaceOf(client.Id), world.Bank)))
         {
             throw new ViolationException("detection", "the bank showed a follower a fork, and there was no alarm");
         }
-
-        world.Coverage.Count(Happening.FollowerFork);
     }
+
+    // If the follower gets the next real block from a peer first, the second process lacks it and never writes.
+    private static bool HasForked(SimulatedBank face, SimulatedBank bank) =>
+        face.Process!.Ledger is var shown && !bank.Process!.Ledger.Holds(new BlockRef(shown.Count - 1, shown.Head));
 
     // Whoever runs an unclaimed account has the bank's key, and is nobody's witness.
     private static bool IsWitness(SimulatedClient client) =>
