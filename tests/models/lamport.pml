@@ -18,14 +18,20 @@ chan link[N * N] = [4] of { mtype, byte, byte };
 
 #define TOKEN(clock, member) ((clock) * 4 + (member) + 1)
 
+/* A REQUEST has one transfer. A RELEASE counts those that were added in the bits above its clock. */
+#define ADDED 32
+
 byte inside;     /* members between Enter and the bank's order */
 byte head;       /* the token that the bank has ordered last */
 byte served;     /* requests that have had their turn */
+#ifdef TOPUP
+byte recorded[N];  /* how many transfers the bank has recorded for each member's one request */
+#endif
 bool spent;      /* the one fault of a mutant has happened */
 
 /* What must hold, by name: the name is what the checker prints. */
 hidden byte exclusion, rising, one_open_request, every_request_served, window_suffices,
-    clock_fits;
+    clock_fits, all_signed, same_blocks;
 #define MUST(name, condition) name = (condition); assert(name)
 
 inline send(to, kind, about) {
@@ -94,6 +100,10 @@ inline on_release(from) {
 #else
     hear(from);
 #endif
+#ifdef TOPUP
+    MUST(same_blocks, 1 + about / ADDED == recorded[from]);
+    about = about % ADDED;
+#endif
     queue[from] = queue[from] & ~(1 << about);
     stamp = 0; about = 0
 }
@@ -115,6 +125,16 @@ inline on_release(from) {
 #define MAY_PASS(other) ((other) == me || LEAST(other))
 #else
 #define MAY_PASS(other) ((other) == me || (LEAST(other) && HEARD_LATER(other)))
+#endif
+
+/* TopUp.IsDue: the own request is first, or second with a later word of everyone. */
+#define AHEAD(other) ((other) != me && !LEAST(other) -> 1 : 0)
+#define HEARD(other) ((other) == me || HEARD_LATER(other))
+#define IS_SECOND (AHEAD(0) + AHEAD(1) + AHEAD(2) == 1 && HEARD(0) && HEARD(1) && HEARD(2))
+#ifdef NOFIRST
+#define IS_DUE IS_SECOND
+#else
+#define IS_DUE (AHEAD(0) + AHEAD(1) + AHEAD(2) == 0 || IS_SECOND)
 #endif
 
 /* With NOFIFO the first message of a kind may overtake those of the other kinds. */
@@ -141,15 +161,27 @@ inline settle() {
 proctype Member(byte me) {
     byte clock, own, rounds, settled, stamp, about;
     bool entered, ordered;
+    bool is_open;        /* waits for its top-up, and is not signed yet */
+    byte added, signed_added;
     byte heard[N];
     int queue[N];
 
 end:
     do
     :: atomic { own == 0 && rounds < ROUNDS ->
+#ifdef TOPUP
+        is_open = (queue[0] | queue[1] | queue[2]) != 0;
+#endif
         clock++; own = clock; broadcast(REQUEST, own) }
 
-    :: atomic { own != 0 && !entered && MAY_PASS(0) && MAY_PASS(1) && MAY_PASS(2) ->
+#ifdef TOPUP
+    :: atomic { is_open && IS_DUE -> if :: added = 1 :: skip fi; signed_added = added; is_open = false }
+#ifdef LATE
+    :: atomic { own != 0 && !is_open && !entered && added == 0 -> added = 1 }
+#endif
+#endif
+
+    :: atomic { own != 0 && !entered && !is_open && MAY_PASS(0) && MAY_PASS(1) && MAY_PASS(2) ->
         entered = true; inside++; MUST(exclusion, inside == 1) }
 
     /* The bank orders what it is asked. Inside a view its fence must have nothing to refuse. */
@@ -159,10 +191,17 @@ end:
 #else
         MUST(rising, TOKEN(own, me) > head); head = TOKEN(own, me);
 #endif
+#ifdef TOPUP
+        MUST(all_signed, added == signed_added); recorded[me] = 1 + added;
+#endif
         inside--; ordered = true }
 
     :: atomic { ordered ->
-        clock++; broadcast(RELEASE, own);
+#ifdef NOADDED
+        added = 0;
+#endif
+        clock++; own = own + ADDED * added; broadcast(RELEASE, own);
+        added = 0; signed_added = 0;
         own = 0; forget(); entered = false; ordered = false; rounds++; served++ }
 
 #ifdef SETTLE

@@ -323,6 +323,9 @@ public enum Happening
     /// <summary>Requests that a follower sent to the bank before their predecessors were released.</summary>
     SentAhead,
 
+    /// <summary>RELEASE messages that carried transfers which their REQUEST did not.</summary>
+    ToppedUpRelease,
+
     /// <summary>Transfers that a follower's user canceled in time.</summary>
     Cancellation,
 

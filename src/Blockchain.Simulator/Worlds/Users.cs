@@ -230,7 +230,11 @@ public sealed class Users(World world)
     {
         long now = world.Schedule.Now;
         _transfers.Add(id, new TransferOperation(client, to, amount, now) { Names = NamesAt(client) });
-        client.Step(new ClientInput.Submit(id, to, amount, string.Empty, world.UnixMs, paymentKey));
+        client.Step(new ClientInput.Submit(id, to, amount, string.Empty, world.UnixMs, paymentKey)
+        {
+            // The second client stands for a prompt.
+            IsStoredFirst = client.Place == 2 && paymentKey is "" && world.Options.Script is null,
+        });
     }
 
     private void ReadBalance(SimulatedClient client)

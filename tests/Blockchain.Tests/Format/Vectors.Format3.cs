@@ -28,6 +28,8 @@ internal sealed partial class Vectors
         Signature signature = AddRequest(token, Row(5, 1, 25, batch), Row(6, 1, 25, batch));
         Applied applied = new(11, paid, signature, Format3Head) { BookedMs = Booked };
         Add("RELEASE with booking time", new Frame(3, 2, 1, 2, 1, 12, new PeerMessage.Release(token, applied)));
+        Applied toppedUp = applied with { Added = [Row(6, 1, 25, null)] };
+        Add("RELEASE with added transfers", new Frame(3, 2, 1, 2, 1, 12, new PeerMessage.Release(token, toppedUp)));
         Add("RECEIPT with booking time", new FromBank.Receipt(token, token, 11, paid, Format3Head)
         {
             BookedMs = Booked,
@@ -38,7 +40,7 @@ internal sealed partial class Vectors
             Row(8, 0, 1_049, new TransferTerms.Withdrawal()));
         AddOrder(3, KeyAt(14, 0), new OperatorOrder.Close(2));
 
-        static Transfer Row(ushort number, int to, long minor, TransferTerms terms) =>
+        static Transfer Row(ushort number, int to, long minor, TransferTerms? terms) =>
             new(IdOf(Booked, number), 2, to, new Money(minor), "", Booked - 1, $"k{number}") { Terms = terms };
     }
 

@@ -83,6 +83,16 @@ public sealed class SoakTests
     }
 
     [Fact]
+    public void A_lying_bank_that_is_only_behind_its_follower_has_shown_no_fork()
+    {
+        World world = new(30_251, new WorldOptions(3, Fault.All, ProtocolRules.All), null);
+
+        world.Invoking(each => each.Run()).Should().NotThrow();
+
+        world.Bank.FaceOf(1).Process!.Ledger.Count.Should().BeLessThan(world.Bank.Process!.Ledger.Count);
+    }
+
+    [Fact]
     public void A_replaced_bank_does_not_stop_a_client_by_refusing_its_join()
     {
         JoinCalls calls = new();

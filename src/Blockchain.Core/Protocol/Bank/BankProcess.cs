@@ -167,6 +167,10 @@ public sealed class BankProcess
     /// <summary>What a client declared on its latest link; null if it has had none since the bank started.</summary>
     public ProgramVersion? VersionOf(int client) => _roster.VersionOf(client);
 
+    /// <summary>Whether a step with this input may call <see cref="BankState.ReadBlock"/>.</summary>
+    public bool MayRead(BankInput input) =>
+        input is BankInput.Received { Message: ToBank.Apply apply } && _sequencer.MayRepeat(apply.Request);
+
     /// <summary>Handles one input. The list is valid until the next step. The first input is a tick.</summary>
     public IReadOnlyList<BankOutput> Step(BankInput input)
     {

@@ -8,6 +8,8 @@ internal sealed class HeldRequests(LedgerState ledger)
 {
     private readonly List<Held> _held = [];
 
+    public bool IsEmpty => _held.Count == 0;
+
     /// <summary>Holds a validly signed request of the current view in place of its sender's last one. Beyond the byte
     /// limit it is dropped, and the client repeats it.</summary>
     /// <returns>False if it need not wait, or can be refused at once.</returns>

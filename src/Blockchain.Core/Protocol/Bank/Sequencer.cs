@@ -29,6 +29,10 @@ internal sealed class Sequencer(
         }
     }
 
+    /// <summary>Whether this request, or a held one that it frees, may be in the ledger already.</summary>
+    public bool MayRepeat(SignedRequest request) =>
+        !_held.IsEmpty || Ledger.TryFind(request.Transfers[0].Id, out _, out _);
+
     public void Book(OperatorOrder order)
     {
         if (Ledger.Check(order) == LedgerFault.None && TryBeginOrder())

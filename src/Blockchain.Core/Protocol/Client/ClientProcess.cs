@@ -187,6 +187,11 @@ public sealed class ClientProcess
     /// <summary>Whether a transfer is pending and its signature has provably never left this client.</summary>
     public bool CanCancel(TransferId id) => Phase != ClientPhase.Stopped && _intake.Cancellable(id).Count > 0;
 
+    public bool IsPending(TransferId id) => _intake.Intents.Contains(id);
+
+    /// <inheritdoc cref="IntentBook.Since"/>
+    public Transfer[] PendingSince(ref long cursor) => _intake.Intents.Since(ref cursor);
+
     public HoldState HoldOf(TransferId id) => _intake.HoldOf(id);
 
     /// <summary>Whether a transfer collects from an account that the bank last reported as suspended.</summary>
@@ -477,6 +482,7 @@ public sealed class ClientProcess
         _bank.TrackDownload();
         _bank.TryRepeatRequest();
         Session?.TryRequest();
+        Session?.TryTopUp();
         Session?.TryEnter();
         Session?.TrySendAhead();
         _replica.TryFetch(_enrollment.Latest?.Members ?? []);

@@ -43,6 +43,9 @@ public sealed record ClientState
     /// <summary>Whether to answer every REQUEST, even when a pending request makes the REPLY redundant.</summary>
     public bool AlwaysReplies { get; init; }
 
+    /// <summary>False in a lesson, where each REQUEST shows all of its transfers.</summary>
+    public bool TopsUp { get; init; } = true;
+
     /// <summary>Whether the client is in the lock group only while it has something to pay.</summary>
     public bool Follows { get; init; }
 

@@ -21,7 +21,7 @@ public sealed class IntentBook
     public int Count => _intents.Count;
 
     /// <summary>Whether a transfer waits for a request.</summary>
-    public bool AnyWaiting => _waiting.Count > 0;
+    public bool AnyWaiting => Next is not null;
 
     /// <summary>All transfers accepted and not settled, in the order of acceptance.</summary>
     public IReadOnlyCollection<Transfer> Transfers =>
@@ -31,10 +31,27 @@ public sealed class IntentBook
     internal IEnumerable<TransferId> Stored =>
         _intents.Values.Where(intent => intent.Number <= _persisted).Select(intent => intent.Transfer.Id);
 
+    // The first that waits, unless it must reach the disk first. The others then wait behind it, to keep their order.
+    private Intent? Next =>
+        _waiting.First?.Value is { } next && !(next.IsStoredFirst && next.Number > _persisted) ? next : null;
+
     /// <summary>Whether the transfer is here.</summary>
     public bool Contains(TransferId id) => _intents.ContainsKey(id);
 
     internal Transfer? Find(TransferId id) => _intents.GetValueOrDefault(id)?.Transfer;
+
+    /// <summary>Those that were added since an earlier call, in the order of acceptance.</summary>
+    /// <param name="cursor">0 for all. It is advanced for the next call.</param>
+    internal Transfer[] Since(ref long cursor)
+    {
+        long seen = cursor;
+        cursor = _order;
+        return
+        [
+            .. _intents.Values.Where(intent => intent.Order > seen).OrderBy(intent => intent.Order)
+                .Select(intent => intent.Transfer),
+        ];
+    }
 
     /// <summary>Takes a transfer that an earlier life had on disk.</summary>
     public void Restore(Transfer transfer) => Add(transfer, 0);
@@ -44,15 +61,18 @@ public sealed class IntentBook
 
     /// <summary>Takes a new transfer. Its user is told so when it is on disk: here, or at the bank, whichever comes
     /// first.</summary>
+    /// <param name="isStoredFirst">Whether no request may carry it until it is on disk here.</param>
     /// <returns>Its number in this life, from 1.</returns>
-    public long Accept(Transfer transfer)
+    public long Accept(Transfer transfer, bool isStoredFirst = false)
     {
         // A row of an atomic batch survives a crash only once the last row is on disk.
         _accepted++;
         long durableAt = transfer.Terms is not TransferTerms.Atomic batch ? _accepted
             : batch.Batch == transfer.Id ? _accepted + batch.Size - 1
             : _intents[batch.Batch].Number;
-        _untold.Enqueue(Add(transfer, durableAt));
+        Intent intent = Add(transfer, durableAt);
+        intent.IsStoredFirst = isStoredFirst;
+        _untold.Enqueue(intent);
         return _accepted;
     }
 
@@ -81,9 +101,8 @@ public sealed class IntentBook
         List<Transfer> batch = [];
         int bytes = 0;
         TransferTerms.Atomic? atomic = _waiting.First?.Value.Batch;
-        while (_waiting.First is { } node && batch.Count < (atomic?.Size ?? maxTransfers) && node.Value.Batch == atomic)
+        while (Next is { } intent && batch.Count < (atomic?.Size ?? maxTransfers) && intent.Batch == atomic)
         {
-            Intent intent = node.Value;
             bytes += intent.Transfer.EncodedBytes;
             if (bytes > Limits.RequestBytes)
             {
@@ -96,6 +115,15 @@ public sealed class IntentBook
         }
 
         return batch;
+    }
+
+    /// <summary>Takes waiting transfers up to the first that has terms, or that was typed without a key. Its user
+    /// expects to see its request.</summary>
+    internal IReadOnlyList<Transfer> TakePlain(int maxTransfers)
+    {
+        int count = _waiting.Take(maxTransfers)
+            .TakeWhile(intent => intent is { Transfer.Terms: null, IsStoredFirst: false }).Count();
+        return count > 0 ? TakeBatch(count) : [];
     }
 
     /// <summary>Records that a signed request with these transfers may have reached the bank.</summary>
@@ -207,6 +235,8 @@ public sealed class IntentBook
         public long Order { get; } = order;
 
         public LinkedListNode<Intent>? Waiting { get; set; }
+
+        public bool IsStoredFirst { get; set; }
 
         public bool IsSettled { get; set; }
 

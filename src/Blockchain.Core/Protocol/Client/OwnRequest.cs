@@ -7,6 +7,12 @@ namespace Blockchain.Core.Protocol.Client;
 /// <param name="Token">Its place in the order.</param>
 internal sealed record OwnRequest(int Epoch, Token Token, IReadOnlyList<Transfer> Transfers)
 {
+    /// <summary>Whether it is waiting for its <see cref="TopUp"/>, and so cannot be signed yet.</summary>
+    public bool IsOpen { get; init; }
+
+    /// <summary>The last of its transfers, which its REQUEST did not carry.</summary>
+    public IReadOnlyList<Transfer> Added { get; private init; } = [];
+
     /// <summary>The client's signature, once it is there.</summary>
     public Signature? Signature { get; set; }
 
@@ -27,6 +33,13 @@ internal sealed record OwnRequest(int Epoch, Token Token, IReadOnlyList<Transfer
 
     /// <summary>When the bank was last asked.</summary>
     public long AskedMs { get; set; }
+
+    /// <summary>The same request with its final transfers.</summary>
+    public OwnRequest Close(IReadOnlyList<Transfer> added)
+    {
+        Invariant.Holds(IsOpen && Signature is null, "a request is topped up once, before it is signed");
+        return this with { IsOpen = false, Transfers = [.. Transfers, .. added], Added = added };
+    }
 
     /// <summary>The request for the bank.</summary>
     public SignedRequest Signed()

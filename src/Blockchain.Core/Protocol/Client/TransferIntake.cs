@@ -108,7 +108,7 @@ internal sealed class TransferIntake
         }
         else
         {
-            Accept(TransferOf(submit));
+            Accept(TransferOf(submit), submit.IsStoredFirst);
         }
     }
 
@@ -248,11 +248,11 @@ internal sealed class TransferIntake
             : rows.DistinctBy(row => row.Id).Count() < rows.Count ? SubmitFault.DuplicateId
             : Intents.Count + rows.Count > Limits.PendingTransfers ? SubmitFault.TooManyPending
             : submits.Select(Validate).FirstOrDefault(each => each is not null);
-        rows.ForEach(fault is { } reason ? row => Reject(row.Id, reason) : Accept);
+        rows.ForEach(fault is { } reason ? row => Reject(row.Id, reason) : row => Accept(row));
     }
 
-    private void Accept(Transfer transfer) => _context.Emit(
-        new ClientOutput.PersistIntent(Intents.Accept(transfer), transfer) { Anchor = Ledger.Anchor });
+    private void Accept(Transfer transfer, bool isStoredFirst = false) => _context.Emit(
+        new ClientOutput.PersistIntent(Intents.Accept(transfer, isStoredFirst), transfer) { Anchor = Ledger.Anchor });
 
     private void Reject(TransferId id, SubmitFault fault) => _context.Tell(new ClientEvent.Rejected(id, fault));
 
