@@ -140,7 +140,16 @@ internal static class BankBackup
         }
 
         using ILedgerReader source = store is null ? SqliteLedger.OpenStopped(bank) : PostgresLedger.Open(store);
-        Copy(source, target, StoredPolicy.Parse(source.ReadPolicy()), cancel);
+        BankPolicy policy = StoredPolicy.Parse(source.ReadPolicy());
+        if (policy.IsRetired)
+        {
+            throw new CliException(
+                ExitCode.Failed,
+                "'blockchain copy' has moved this ledger to another store, so a backup of it would lack every later "
+                    + "entry. Name that store with --store, or its folder with --data.");
+        }
+
+        Copy(source, target, policy, cancel);
     }
 
     private static async Task<bool> TryDownloadAsync(ILedgerStore target, LedgerFolder bank, CancellationToken cancel)

@@ -191,6 +191,20 @@ public sealed class HeldRestoreTests
         (await site.StatusAsync()).State.Should().Be(BankStates.Awaiting);
     }
 
+    [Fact]
+    public async Task The_source_of_a_copy_is_not_backed_up()
+    {
+        await using Site site = await Site.StartAsync();
+        await site.StopBankAsync();
+        string[] backup = ["backup", "--data", Path.GetDirectoryName(site.Folder.Path)!];
+        (await CommandLine.RunAsync([.. backup, site.PathOf("before")])).Should().Be(0);
+
+        (await CommandLine.RunAsync(["copy", site.Folder.Path, site.PathOf("target")])).Should().Be(0);
+
+        (await CommandLine.RunAsync([.. backup, site.PathOf("after")])).Should().Be(1);
+        Directory.Exists(site.PathOf("after")).Should().BeFalse();
+    }
+
     private static async Task StartRestoredAsync(Site site)
     {
         site.IsAttended = false;
