@@ -19,7 +19,7 @@ internal sealed record ExpectedTotal(Money Amount)
     {
         ILookup<string, decimal> amounts =
             rows.ToLookup(row => row.Status, row => decimal.Parse(row.Amount, CultureInfo.InvariantCulture));
-        return Check(current, amounts[RowStates.Ready].Sum(),
+        return Check(current, amounts[RowStates.Ready].Sum(), anyHeld: amounts.Contains(RowStates.Held),
         [
             Sum("ready", RowStates.Ready), Sum("held", RowStates.Held), .. leftOut,
             .. notes.Select(note => $"note: {note}"),
@@ -31,9 +31,10 @@ internal sealed record ExpectedTotal(Money Amount)
     }
 
     /// <param name="ready">The sum that would be booked.</param>
+    /// <param name="anyHeld">Whether rows are still waiting for a decision.</param>
     /// <returns>A note for the result.</returns>
     /// <exception cref="ApiException">Booking would lead to another total.</exception>
-    public string Check(Money current, decimal ready, params string[] details)
+    public string Check(Money current, decimal ready, bool anyHeld = false, params string[] details)
     {
         decimal total = (current.Minor / 100m) + ready;
         decimal excess = total - (Amount.Minor / 100m);
@@ -44,7 +45,7 @@ internal sealed record ExpectedTotal(Money Amount)
 
         string comparison = Invariant(
             $"{total:0.00}, which is {Math.Abs(excess):0.00} {(excess > 0 ? "more" : "less")} than {Option} {Amount}");
-        string summary = ready == 0
+        string summary = ready == 0 && !anyHeld
             ? $"nothing is left to deposit, so do not book this again. But the balances add up to {comparison}:"
             : $"nothing was deposited. The balances would add up to {comparison}:";
         throw OrderRunner.Conflict(

@@ -189,7 +189,8 @@ public static class RestoreCommands
         yield return $"Tell {result.Holder}, and every other member with that history, to run "
             + "'blockchain client rejoin --name NAME' once the bank is serving.";
         yield return "Other clients that have stopped only need to be started again.";
-        yield return "Repeat the lost deposits, limits and closings. Payers must repeat their lost transfers. "
+        yield return "Repeat the lost deposits and closings. Of an account's lost limits, set only the latest. "
+            + "Payers must repeat their lost transfers. "
             + "Use the original idempotency keys. For an entry that had none, see docs/api.md#paying-exactly-once.";
         if (result.AnotherFork)
         {

@@ -52,7 +52,7 @@ public sealed partial class Arguments
             ?? FindOption(string.Join(' ', _values.Where(word => !word.IsQuoted).Select(word => word.Raw)));
         if (unknown is not null)
         {
-            string known = string.Join(", ", valued.Union(flags));
+            string known = string.Join(", ", valued.Union(flags).DefaultIfEmpty("none"));
             string remedy = valued.Contains(Memo) ? $"write {Memo}=\"TEXT\"" : "put the whole text in quotes";
             Fault ??= new ParseFault(
                 $"{command} has no option {FieldText.Excerpt(unknown)}; it has {known}. If it is text, {remedy}.");

@@ -34,7 +34,7 @@ public sealed class OutputReferenceTests
         string[] contexts =
         [
             @"\bPrefix \+", @"\.Error\([^;""]*,", @"\bConflict\(", @"(?:Rejection|Exit)Code\.\w+ =>", "Unconfirmed =",
-            @"KindOf\(int[^;]*_ =>", @"\bProblem\(\s*\d+,", "string Repeated =",
+            @"KindOf\(int[^;]*_ =>", @"\bProblem\(\s*\d+,", "string (?:Repeated|Overtaken) =",
         ];
         Dictionary<string, string> rules = Enum.GetValues<NodeRefusal>().Where(rule => rule != NodeRefusal.None)
             .ToDictionary(rule => JsonNamingPolicy.KebabCaseLower.ConvertName($"{rule}"), rule => rule.Describe());

@@ -228,6 +228,17 @@ public sealed class OperatorQuestionTests
     }
 
     [Fact]
+    public async Task A_list_whose_rows_are_all_held_is_not_reported_as_booked()
+    {
+        await using Site site = await StartAsync();
+        await site.AdminAsync("deposit", "ann", "30", "cash");
+        const string List = "date,to,amount\n2020-05-03,ann,30";
+
+        await FluentActions.Awaiting(() => DepositAsync(site, List, "--key", "k", "--expect-total", "60"))
+            .Should().ThrowAsync<Exception>().WithMessage("nothing was deposited.*held:  1 row*");
+    }
+
+    [Fact]
     public async Task A_person_decides_on_each_held_row_before_the_total_is_checked()
     {
         await using Site site = await StartAsync();
