@@ -69,6 +69,7 @@ public sealed class BankHost : LoopHost
         TakenLedger? taken = null)
     {
         WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(WireJson.Default, StopPatience);
+        builder.SkipKestrelQueues();
         builder.Services.AddWriteOutcomes();
         builder.Logging.ClearProviders();
         logging?.Invoke(builder.Logging);

@@ -121,6 +121,7 @@ public sealed class ClientHost : IAsyncDisposable
         ClientOptions options, ClientFolder folder, Action<ILoggingBuilder, string>? logging, TimeProvider time)
     {
         WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(WireJson.Default, StopPatience);
+        builder.SkipKestrelQueues();
         builder.Services.AddOwnerApi(folder.Token);
         builder.Logging.ClearProviders();
         logging?.Invoke(builder.Logging, folder.Path);

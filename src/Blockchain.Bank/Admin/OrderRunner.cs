@@ -91,8 +91,8 @@ internal sealed class OrderRunner(BankService service)
     {
         long started = service.Time.GetTimestamp();
         long count = 0;
-        T result = await service.RetryAsync(TryChange, static bank => bank.IsComplete && bank.IsOrderDue, cancel);
-        await service.UntilAsync(bank => bank.DurableCount >= count, cancel);
+        T result = await service.Waits.RetryAsync(TryChange, static bank => bank.IsComplete && bank.IsOrderDue, cancel);
+        await service.Waits.UntilAsync(bank => bank.DurableCount >= count, cancel);
         return result;
 
         T? TryChange(BankProcess bank)

@@ -13,6 +13,9 @@ public sealed partial class BankLog(ILogger logger)
     private readonly Lock _gate = new();
     private (string? Reason, long At) _lastFailure;
 
+    /// <summary>Whether every request and commit is logged.</summary>
+    public bool IsVerbose => logger.IsEnabled(LogLevel.Debug);
+
     /// <summary>Logs why a request failed, unless an earlier one has just failed in the same way.</summary>
     public void WriteFailure(string reason, TimeProvider time)
     {

@@ -10,34 +10,17 @@ namespace Blockchain.Bank.Service;
 /// Group commit: one transaction covers whatever was ordered since the last. The disk sets the pace, and the loop never
 /// waits for it.
 /// </summary>
-/// <remarks>While clients pay in turns, a commit waits a moment for the next of them, as with PostgreSQL's
-/// <c>commit_delay</c>: with one transfer in each critical section that makes a seventh more of them. Who pays alone
-/// never waits.</remarks>
 /// <param name="persisted">Told of every durable batch, on the writer's own thread.</param>
-/// <param name="moment">How long a commit waits; <see cref="Moment"/> outside of tests.</param>
-internal sealed class LedgerWriter(ILedgerStore store, Action<LedgerBatch> persisted, TimeSpan moment)
+internal sealed class LedgerWriter(ILedgerStore store, Action<LedgerBatch> persisted)
 {
-    /// <summary>What a critical section takes. On Windows the shortest wait is many times as long.</summary>
-    public static readonly TimeSpan Moment = OperatingSystem.IsWindows() ? TimeSpan.Zero : TimeSpan.FromMilliseconds(1);
-
-    // Blocks that are worth a commit without company.
-    private const int LongBatch = 64;
-
     private readonly object _gate = new();
     private List<Block> _blocks = [];
     private List<Hash> _hashes = [];
     private Checkpoint? _checkpoint;
-    private int _lastPayer;
     private bool _completed;
-
-    // Who pays last of those that wait; while nobody does, who did in the commit before.
-    private int Payer => _blocks is [.., Block.Payment last] ? last.Key.Token.Client : _lastPayer;
 
     /// <summary>Transactions committed so far.</summary>
     public long Commits { get; private set; }
-
-    /// <summary>How many commits have begun to wait for another payer.</summary>
-    public long Delays { get; private set; }
 
     /// <summary>Blocks handed over and not yet taken up.</summary>
     public int Waiting
@@ -125,17 +108,6 @@ internal sealed class LedgerWriter(ILedgerStore store, Action<LedgerBatch> persi
                 Monitor.Wait(_gate);
             }
 
-            if (_lastPayer > 0 && Payer != _lastPayer && _blocks.Count < LongBatch && !_completed)
-            {
-                Delays++;
-                Monitor.Wait(_gate, moment);
-                if (_blocks.Count == 0 && _checkpoint is null)
-                {
-                    return null;
-                }
-            }
-
-            _lastPayer = Payer;
             LedgerBatch batch = new(store.Count, _blocks, _hashes, _checkpoint);
             (_blocks, _hashes, _checkpoint) = ([], [], null);
             return batch;

@@ -58,9 +58,10 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
             client = terms.Peer;
             ConnectionRoom.Keep(context);
             LogUp(client);
+            LinkConnection connection =
+                new(socket, service.LinkCounters, hasChecksums: true) { SetInline = context.InlineSwitch() };
             ClientLink link = new(
-                client, key!.Value, new LinkConnection(socket, service.LinkCounters, hasChecksums: true), _cache,
-                service, endpoint => Reachable(endpoint, context))
+                client, key!.Value, connection, _cache, service, endpoint => Reachable(endpoint, context))
             { Version = terms.Version };
 
             // When the bank stops, its loop closes the links, so that what it said last is still sent.

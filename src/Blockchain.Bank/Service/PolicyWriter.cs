@@ -11,13 +11,15 @@ internal sealed class PolicyWriter(ILedgerStore store)
     private BankPolicy? _stored;
     private ExceptionDispatchInfo? _failure;
 
+    public bool HasSaved(BankPolicy policy) => ReferenceEquals(policy, _stored);
+
     /// <remarks>After one failure every call fails, so the next step stops the bank even if a request handler caught
     /// the first exception.</remarks>
     /// <param name="repeated">A setting that counts as changed even if its value is the same.</param>
     public void Save(BankPolicy policy, string? repeated = null)
     {
         _failure?.Throw();
-        if (ReferenceEquals(policy, _stored))
+        if (HasSaved(policy))
         {
             return;
         }

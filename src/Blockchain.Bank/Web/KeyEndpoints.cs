@@ -105,7 +105,7 @@ internal static class KeyEndpoints
                 return Busy();
             }
 
-            await service.UntilAsync(_ => service.FindKey(key.Account) != before, both.Token);
+            await service.Waits.UntilAsync(_ => service.FindKey(key.Account) != before, both.Token);
             return service.FindKey(key.Account) == key.PublicKey
                 ? await ConfirmAsync(service, invitations, key.Account, cancel)
                 : BankProblems.BadSignature("the account's key was replaced meanwhile.");

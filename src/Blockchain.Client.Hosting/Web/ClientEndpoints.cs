@@ -136,7 +136,8 @@ internal static class ClientEndpoints
 
         using WebSocket socket = await context.WebSockets.AcceptWebSocketAsync().ConfigureAwait(false);
         await peers.AcceptAsync(
-            socket, context.UsesTls(), () => ConnectionRoom.Keep(context), context.RequestAborted)
+            socket, context.UsesTls(), () => ConnectionRoom.Keep(context), context.RequestAborted,
+            context.InlineSwitch())
             .ConfigureAwait(false);
         return TypedResults.Empty;
     }

@@ -13,10 +13,10 @@ namespace Blockchain.Client.Api;
 internal sealed partial class RequestFields
 {
     private static readonly string[] KeyHeaders = ["Idempotency-Key", "X-Idempotency-Key"];
-    private readonly Dictionary<string, (string Value, string Source)> _values = [];
+    private readonly Dictionary<string, (string Value, Origin Source)> _values = [];
     private readonly string[] _names;
     private JsonElement? _rows;
-    private string? _unknown;
+    private Origin? _unknown;
 
     private RequestFields(string[] names) => _names = names;
 
@@ -55,7 +55,7 @@ internal sealed partial class RequestFields
 
         foreach ((string name, StringValues values) in request.Query)
         {
-            fields.AddAll(Canonical(name), values, $"the query parameter '{Rejection.Excerpt(name)}'");
+            fields.AddAll(Canonical(name), values, new Origin("the query parameter", name));
         }
 
         foreach ((string name, StringValues values) in request.Headers)
@@ -63,7 +63,7 @@ internal sealed partial class RequestFields
             if (name.Contains("idempoten", StringComparison.OrdinalIgnoreCase))
             {
                 bool isKey = KeyHeaders.Any(header => Canonical(header) == Canonical(name));
-                string source = $"the header {Rejection.Excerpt(name)}";
+                Origin source = new("the header", name, Quote: "");
                 fields.AddAll(isKey ? "key" : name, values.Select(Unquote), source);
                 fields.Error ??= isKey && values.Any(value => Parameters().IsMatch(value ?? string.Empty))
                     ? $"{source} has parameters after its key. Remove them, or send the whole key in the body."
@@ -106,7 +106,7 @@ internal sealed partial class RequestFields
     private void AddMember(JsonProperty member)
     {
         (string name, JsonElement value) = (Canonical(member.Name), member.Value);
-        string source = $"the member '{Rejection.Excerpt(member.Name)}'";
+        Origin source = new("the member", member.Name);
         if (name == "transfers" && _names.Contains(name))
         {
             bool isValid = value.ValueKind == JsonValueKind.Array && _rows is null;
@@ -133,7 +133,7 @@ internal sealed partial class RequestFields
         }
     }
 
-    private void AddAll(string name, IEnumerable<string?> values, string source)
+    private void AddAll(string name, IEnumerable<string?> values, Origin source)
     {
         foreach (string? value in values)
         {
@@ -141,7 +141,7 @@ internal sealed partial class RequestFields
         }
     }
 
-    private void Add(string name, string value, string source)
+    private void Add(string name, string value, Origin source)
     {
         if (!_names.Contains(name))
         {
@@ -169,4 +169,10 @@ internal sealed partial class RequestFields
 
     [GeneratedRegex(@"^""([^""\\]|\\.)*""\s*;")]
     private static partial Regex Parameters();
+
+    /// <summary>Where a field came from. It is put into words only for an error.</summary>
+    private readonly record struct Origin(string Kind, string Name, string Quote = "'")
+    {
+        public override string ToString() => $"{Kind} {Quote}{Rejection.Excerpt(Name)}{Quote}";
+    }
 }

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
 using Blockchain.Core.Protocol.Client;
 using Blockchain.Infrastructure.Text;
 
@@ -16,7 +15,7 @@ public sealed class IdempotencyResolver
     private readonly Dictionary<string, Transfer> _aborted = [];
     private readonly IClientSession _session;
     private ILookup<string, HeldTransfer>? _held;
-    private ILookup<string, Transfer>? _pending;
+    private PendingKeys? _pending;
     private int _indexed;
 
     private IdempotencyResolver(IClientSession session) => _session = session;
@@ -52,9 +51,8 @@ public sealed class IdempotencyResolver
 
         _held = HeldTransfer.All(process, _session).Where(each => each.Transfer.PaymentKey.Length > 0)
             .ToLookup(each => each.Transfer.PaymentKey);
-        _pending = process.Pending.Where(transfer => transfer.PaymentKey.Length > 0)
-            .Where(transfer => process.HoldOf(transfer.Id) == HoldState.None)
-            .ToLookup(transfer => KeyForms.Similar(transfer.PaymentKey));
+        _pending = _pending?.Process == process ? _pending : new PendingKeys(process);
+        _pending.Refresh();
     }
 
     /// <summary>Whether an order is new, pending, paid or in conflict with another.</summary>
@@ -79,7 +77,7 @@ public sealed class IdempotencyResolver
             yield return entry.Transfer;
         }
 
-        foreach (Transfer transfer in _pending?[form] ?? [])
+        foreach (Transfer transfer in _pending?.Find(form) ?? [])
         {
             yield return transfer;
         }

@@ -47,9 +47,11 @@ public sealed partial class BankLink(
     /// <returns>False if the message was dropped.</returns>
     public bool Send(ToBank message)
     {
-        // A REQUEST carries its batch, so the copies for a large group could overflow the outbox and close the link.
+        // These carry transfers, so the copies for a large group could overflow the outbox and close the link.
         // The protocol retransmits those that are dropped here.
-        if (message is ToBank.Relay { Frame.Message: PeerMessage.Request } && _heard is { IsCongested: true })
+        if (_heard is { IsCongested: true }
+            && (message as ToBank.Relay)?.Frame.Message
+                is PeerMessage.Request or PeerMessage.Release { Applied.Added: [_, ..] })
         {
             return false;
         }
@@ -115,7 +117,7 @@ public sealed partial class BankLink(
         try
         {
             using DialedLink link = await DialAsync(string.Empty, cancellationToken).ConfigureAwait(false);
-            LinkConnection connection = new(link.Socket, hasChecksums: true);
+            LinkConnection connection = new(link.Socket, hasChecksums: true) { SetInline = link.SetInline };
             _isUp = true;
             (Trouble, _loggedReason) = (null, null);
             backoff.Reset();
@@ -224,9 +226,12 @@ public sealed partial class BankLink(
         }
 
         ClientInput input = new ClientInput.FromBank(message);
-        return message is FromBank.Relayed relayed
-            ? delay.PostAsync(relayed.Frame.From, input, cancellationToken)
-            : inbox.PostAsync(input, cancellationToken);
+        return message switch
+        {
+            FromBank.Relayed relayed => delay.PostAsync(relayed.Frame.From, input, cancellationToken),
+            FromBank.Receipt or FromBank.Durable => inbox.LendAsync(_ => input, cancellationToken),
+            _ => inbox.PostAsync(input, cancellationToken),
+        };
     }
 
     [LoggerMessage(2020, LogLevel.Information, "link to the bank is up", EventName = "BankConnected")]

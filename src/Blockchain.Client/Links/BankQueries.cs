@@ -18,6 +18,8 @@ internal sealed class BankQueries(ClientFolder folder, Inbox inbox, TimeProvider
     /// <summary>Answers on the connection that the query came on.</summary>
     public async ValueTask AnswerAsync(FromBank.Query query, LinkConnection connection, CancellationToken cancel)
     {
+        // This is called on the socket thread, and may read the chain's file.
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         ToBank answer = query is FromBank.GetBlocks wanted
             ? new ToBank.Blocks(query.Id, await ReadAsync(wanted.From, cancel).ConfigureAwait(false))
             : await inbox.AskAsync(process => DescribeLock(query.Id, process)).ConfigureAwait(false);

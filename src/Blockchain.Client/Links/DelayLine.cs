@@ -19,7 +19,7 @@ public sealed class DelayLine(PeerDelays delays, Inbox inbox, TimeProvider time)
 
     /// <summary>Takes a message from a peer, direct or relayed. Waits for room in the inbox.</summary>
     public ValueTask PostAsync(int peer, ClientInput input, CancellationToken cancellationToken) =>
-        inbox.PostAsync(process => Admit(process, peer, input), cancellationToken);
+        inbox.LendAsync(process => Admit(process, peer, input), cancellationToken);
 
     /// <summary>Changes the delays, also of the messages that are already held.</summary>
     public ValueTask ChangeAsync(PeerDelays change) => inbox.PostAsync(

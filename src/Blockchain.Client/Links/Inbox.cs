@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Blockchain.Core.Protocol;
 using Blockchain.Core.Protocol.Client;
+using Blockchain.Infrastructure.Loop;
 
 namespace Blockchain.Client.Links;
 
@@ -18,7 +19,7 @@ public sealed class Inbox
     public const int Capacity = 8_192;
 
     private readonly Channel<InboxItem> _items = Channel.CreateBounded<InboxItem>(
-        new BoundedChannelOptions(Capacity) { SingleReader = true });
+        new BoundedChannelOptions(Capacity) { SingleReader = true, AllowSynchronousContinuations = true });
 
     /// <summary>What waits; for the loop.</summary>
     public ChannelReader<InboxItem> Items => _items.Reader;
@@ -38,6 +39,14 @@ public sealed class Inbox
         {
             // Nobody is left to hear it.
         }
+    }
+
+    /// <summary>The same for a step of a payment, which an idle loop takes on this thread (<see cref="LoopThread"/>).
+    /// </summary>
+    public ValueTask LendAsync(InboxItem item, CancellationToken cancellationToken)
+    {
+        using LoopThread.Loan loan = LoopThread.Lend();
+        return PostAsync(item, cancellationToken);
     }
 
     /// <summary>Adds an item if there is room now.</summary>

@@ -127,8 +127,10 @@ public sealed partial class PeerLinks
     /// <summary>Takes a connection that another process has begun, until it ends.</summary>
     /// <param name="isEncrypted">Whether the connection has TLS.</param>
     /// <param name="proven">Called when the other side has proven that it is a member.</param>
+    /// <param name="setInline">See <see cref="LinkConnection.SetInline"/>.</param>
     public async Task AcceptAsync(
-        WebSocket socket, bool isEncrypted, Action proven, CancellationToken cancellationToken)
+        WebSocket socket, bool isEncrypted, Action proven, CancellationToken cancellationToken,
+        Action<bool>? setInline = null)
     {
         using CancellationTokenSource both = CancellationTokenSource.CreateLinkedTokenSource(_stop, cancellationToken);
         try
@@ -143,7 +145,7 @@ public sealed partial class PeerLinks
                 socket, ledger, self, _folder.Keys, peer => KeyOfAsync(peer, self), binding, both.Token)
                 .ConfigureAwait(false);
             proven();
-            await RunAsync(socket, terms, both.Token).ConfigureAwait(false);
+            await RunAsync(socket, terms, setInline, both.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (both.IsCancellationRequested)
         {
@@ -210,7 +212,7 @@ public sealed partial class PeerLinks
             using DialedLink link = await Dialing.DialLinkAsync(
                 address, _folder, peer, key, _time, cancellationToken).ConfigureAwait(false);
             backoff.Reset();
-            await RunAsync(link.Socket, link.Terms, cancellationToken).ConfigureAwait(false);
+            await RunAsync(link.Socket, link.Terms, link.SetInline, cancellationToken).ConfigureAwait(false);
         }
         catch (LinkFaultException fault) when (!fault.IsLost)
         {
@@ -225,10 +227,11 @@ public sealed partial class PeerLinks
         return null;
     }
 
-    private async Task RunAsync(WebSocket socket, LinkTerms terms, CancellationToken cancellationToken)
+    private async Task RunAsync(
+        WebSocket socket, LinkTerms terms, Action<bool>? setInline, CancellationToken cancellationToken)
     {
         int peer = terms.Peer;
-        LinkConnection connection = new(socket, _metrics.Written, hasChecksums: true);
+        LinkConnection connection = new(socket, _metrics.Written, hasChecksums: true) { SetInline = setInline };
         await _inbox.PostAsync(_ => Open(peer, connection), cancellationToken).ConfigureAwait(false);
         LogUp(peer);
         string reason = "the peer closed it";

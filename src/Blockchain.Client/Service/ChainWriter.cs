@@ -22,6 +22,7 @@ public sealed partial class ChainWriter(ClientFolder folder, ILogger<ChainWriter
     private readonly Channel<Work> _work = Channel.CreateBounded<Work>(
         new BoundedChannelOptions(Capacity) { SingleReader = true });
 
+    private readonly WriterPause _pause = new();
     private readonly List<Block> _blocks = [];
     private readonly List<Hash> _hashes = [];
     private StoredMark _mark = folder.Mark ?? new StoredMark(0, Hash.Empty, null);
@@ -45,13 +46,18 @@ public sealed partial class ChainWriter(ClientFolder folder, ILogger<ChainWriter
     {
         TaskCompletionSource done = new(TaskCreationOptions.RunContinuationsAsynchronously);
         await AddAsync(new Work(null, null, done), CancellationToken.None).ConfigureAwait(false);
+        _pause.End();
         await done.Task.ConfigureAwait(false);
     }
 
     /// <summary>Writes until told to stop, then what was asked for before, and a last mark that covers it.</summary>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using CancellationTokenRegistration end = stoppingToken.Register(() => _work.Writer.TryComplete());
+        using CancellationTokenRegistration end = stoppingToken.Register(() =>
+        {
+            _work.Writer.TryComplete();
+            _pause.End();
+        });
         try
         {
             while (await WaitForWorkAsync().ConfigureAwait(false))
@@ -62,6 +68,7 @@ public sealed partial class ChainWriter(ClientFolder folder, ILogger<ChainWriter
                 }
 
                 WriteBlocks();
+                await _pause.WaitAsync().ConfigureAwait(false);
             }
 
             if (folder.Chain.Count > _mark.Count)

@@ -5,6 +5,7 @@ using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Core.Protocol.Client;
 using Blockchain.Infrastructure.Http;
+using Microsoft.Extensions.Logging;
 
 namespace Blockchain.Client.Service;
 
@@ -17,6 +18,18 @@ public sealed partial class ClientService
     private Task? _forkReport;
     private volatile string? _bankTrouble;
     private volatile bool _isAnswered;
+
+    // Only what is known to stay in memory counts as safe, so a new kind of output is not.
+    private bool MayBlock(IReadOnlyList<ClientOutput> outputs) =>
+        history is not null || Trace.IsOn || folder.Fork.IsSet || downloads.Unfinished is not null
+        || logger.IsEnabled(log is null ? LogLevel.Information : LogLevel.Debug)
+        || !outputs.All(static output => output is ClientOutput.ToPeer or ClientOutput.ToBank or ClientOutput.Sign
+            or ClientOutput.PersistIntent or ClientOutput.ForgetIntent or ClientOutput.Store
+            or ClientOutput.Tell
+        {
+            Event: ClientEvent.Accepted or ClientEvent.Requested or ClientEvent.ReplyHeard or ClientEvent.Entered
+                or ClientEvent.Left or ClientEvent.Reordered or ClientEvent.Settled or ClientEvent.Received,
+        });
 
     private async ValueTask DispatchAsync(ClientOutput output, CancellationToken stoppingToken)
     {
@@ -49,8 +62,11 @@ public sealed partial class ClientService
                 await chain.KeepAsync(keep.Checkpoint, stoppingToken).ConfigureAwait(false);
                 break;
             case ClientOutput.PersistIntent persist:
-                _untold.Accept(persist.Transfer, _submitting.Id == persist.Transfer.Id ? _submitting.Call : null);
-                intents.Accept(persist.Number, persist.Transfer, persist.Anchor);
+                ScriptCall? call = _submitting.Id == persist.Transfer.Id ? _submitting.Call : null;
+                _untold.Accept(persist.Transfer, call);
+                intents.Accept(
+                    persist.Number, persist.Transfer, persist.Anchor,
+                    mayWait: persist.Transfer.PaymentKey is not "" && !_untold.Keeps(call));
                 break;
             case ClientOutput.ForgetIntent forget:
                 _untold.Settle(forget.Id);

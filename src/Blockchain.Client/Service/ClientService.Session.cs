@@ -134,7 +134,7 @@ public sealed partial class ClientService
         long now = time.GetUtcNow().ToUnixTimeMilliseconds();
         TransferId id = TransferIds.Create(now, 1)[0];
         return SubmitResult.TryFollowAsync(
-            Events, id, decline => inbox.PostAsync(process => Visit(process, decline), CancellationToken.None));
+            Events, id, decline => inbox.LendAsync(process => Visit(process, decline), CancellationToken.None));
 
         ClientInput? Visit(ClientProcess process, Action<Exception?> decline)
         {
@@ -143,7 +143,8 @@ public sealed partial class ClientService
                 if (decide(process) is { } draft)
                 {
                     _submitting = (id, call);
-                    return NewSubmit(draft, id, now, recheck);
+                    bool isStoredFirst = draft.PaymentKey is "" && _untold.Keeps(call);
+                    return NewSubmit(draft, id, now, recheck) with { IsStoredFirst = isStoredFirst };
                 }
 
                 decline(null);

@@ -42,7 +42,7 @@ public sealed partial class ClientService(
     private readonly CopiedIds _copied = new(folder);
     private readonly BankProbe _probe = new(calls, time);
     private readonly Freshness _freshness = new(time);
-    private readonly OwnSignatures _signatures = new(folder.Keys.PublicKey, downloads.Signatures);
+    private readonly KnownSignatures _signatures = new(folder.Keys.PublicKey, downloads.Signatures);
     private readonly DeferredJoin _join = new(
         options.Value.JoinOnDemand && folder.OpenIntents.Count == 0 && !folder.Fork.IsSet
             && folder.Ledger.FindOwner(folder.Keys.PublicKey) is not null,
@@ -51,6 +51,7 @@ public sealed partial class ClientService(
     private ClientProcess _process = null!;
     private Wording _wording = Wording.Numbers;
     private ClientOutput.Sign? _unsigned;
+    private Token? _released;
     private ITimer _ticks = null!;
     private bool _isIdle;
     private bool _isStrict;
@@ -108,6 +109,7 @@ public sealed partial class ClientService(
         }
         finally
         {
+            await LoopThread.LeaveAsync();
             _isMember = false;
             inbox.Drop();
             Events.Complete();
@@ -173,9 +175,13 @@ public sealed partial class ClientService(
 
     private async Task RunAsync(CancellationToken stoppingToken)
     {
-        while (await inbox.Items.WaitToReadAsync(stoppingToken).ConfigureAwait(false))
+        using CancellationTokenRegistration wake = stoppingToken.Register(() => inbox.TryPost(static _ => null));
+        while (await LoopThread.WaitAsync(inbox.Items).ConfigureAwait(false))
         {
-            for (int i = 0; i < MostBeforeFlush && inbox.Items.TryRead(out InboxItem? item); i++)
+            stoppingToken.ThrowIfCancellationRequested();
+            for (int left = LoopThread.TakeTurn(MostBeforeFlush);
+                left > 0 && inbox.Items.TryRead(out InboxItem? item);
+                left--)
             {
                 _visits++;
                 if (_isStrict != (options.Value.Hold > TimeSpan.Zero || Trace.IsOn || steps is { IsHeard: true }))
@@ -191,6 +197,11 @@ public sealed partial class ClientService(
             }
 
             Flush();
+            if (_released is { } released)
+            {
+                _released = null;
+                _signatures.VerifyAhead(_process.Chain, released);
+            }
         }
     }
 
@@ -199,7 +210,6 @@ public sealed partial class ClientService(
         bank.Flush();
         peers.Flush(_process.NextInQueue);
         metrics.Look(_process);
-        Witnesses.Observe(_process);
         if (_process.IsIdle != _isIdle)
         {
             // Waking up is most of what an idle follower costs.
@@ -207,6 +217,16 @@ public sealed partial class ClientService(
             _ticks.Change(_isIdle ? IdleTickEvery : TimeSpan.Zero, _isIdle ? IdleTickEvery : TickEvery);
         }
 
+        if (!LoopThread.IsBorrowed)
+        {
+            Observe();
+        }
+    }
+
+    // This can block. What a payment's step leaves out here, the next tick makes up for.
+    private void Observe()
+    {
+        Witnesses.Observe(_process);
         bool wasCurrent = _isCurrent;
         _isCurrent = OnCurrent is not null && _process is { IsReady: true, Phase: not ClientPhase.Joining }
             && _freshness.Read(_process).IsCurrent;
@@ -219,9 +239,10 @@ public sealed partial class ClientService(
     private async ValueTask StepAsync(ClientInput input, CancellationToken stoppingToken)
     {
         await ApplyAsync(input, stoppingToken).ConfigureAwait(false);
-        while (Rechecks.TakeCancellations(_process) is [_, ..] cancellations)
+        while (Rechecks.IsDue)
         {
-            foreach (ClientInput.Cancel cancel in cancellations)
+            await LoopThread.LeaveAsync();
+            foreach (ClientInput.Cancel cancel in Rechecks.TakeCancellations(_process))
             {
                 await ApplyAsync(cancel, stoppingToken).ConfigureAwait(false);
             }
@@ -245,6 +266,16 @@ public sealed partial class ClientService(
         bool isTraced = Trace.IsOn;
         _process.Chain.Inserts = isTraced ? [] : null;
         IReadOnlyList<ClientOutput> outputs = _process.Step(input);
+        if (LoopThread.IsBorrowed && MayBlock(outputs))
+        {
+            await LoopThread.LeaveAsync();
+        }
+
+        if (input is ClientInput.FromPeer { Frame.Message: PeerMessage.Release release })
+        {
+            _released = release.Token;
+        }
+
         _isMember = _process.Phase == ClientPhase.Member;
         _freshness.Observe(input);
         if (folder.Fork.IsSet && _forkReport is null && _process is { IsReady: true, IsCoveredByBank: true })

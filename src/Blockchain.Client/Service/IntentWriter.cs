@@ -17,26 +17,35 @@ public sealed class IntentWriter(ClientFolder folder, Inbox inbox, IFolderStore?
     private readonly Channel<Note> _notes = Channel.CreateUnbounded<Note>(
         new UnboundedChannelOptions { SingleReader = true });
 
+    private readonly WriterPause _pause = new();
+
     public long Writes { get; private set; }
 
     public long Flushes { get; private set; }
 
     /// <summary>Takes an accepted transfer, to be written and flushed.</summary>
-    public void Accept(long number, Transfer transfer, BlockRef? anchor = null) =>
-        _notes.Writer.TryWrite(new Note(number, transfer, transfer.Id, Anchor: anchor));
+    /// <param name="mayWait">Whether a kill may lose it for a moment longer, because its idempotency key makes a retry
+    /// safe. It then usually settles first, and needs no flush.</param>
+    public void Accept(long number, Transfer transfer, BlockRef? anchor = null, bool mayWait = false) =>
+        Add(new Note(number, transfer, transfer.Id, Anchor: anchor), mayWait);
 
     /// <summary>Takes a settled transfer, to be noted. A crash may lose the note: the ledger says it, too.</summary>
-    public void Settle(TransferId id) => _notes.Writer.TryWrite(new Note(0, null, id));
+    public void Settle(TransferId id, bool mayWait = false) => Add(new Note(0, null, id), mayWait);
 
     /// <summary>Takes cancelled transfers, whose removal is flushed before the process hears of it.</summary>
-    public void Erase(IReadOnlyList<TransferId> ids) => _notes.Writer.TryWrite(new Note(0, null, default, ids));
+    public void Erase(IReadOnlyList<TransferId> ids) => Add(new Note(0, null, default, ids), mayWait: false);
 
     /// <summary>Writes until told to stop, and then what was taken before.</summary>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using CancellationTokenRegistration end = stoppingToken.Register(() => _notes.Writer.TryComplete());
+        using CancellationTokenRegistration end = stoppingToken.Register(() =>
+        {
+            _notes.Writer.TryComplete();
+            _pause.End();
+        });
         while (await _notes.Reader.WaitToReadAsync(CancellationToken.None).ConfigureAwait(false))
         {
+            await _pause.WaitAsync().ConfigureAwait(false);
             long upTo = 0;
             List<TransferId> erased = [];
             while (_notes.Reader.TryRead(out Note note))
@@ -46,6 +55,9 @@ public sealed class IntentWriter(ClientFolder folder, Inbox inbox, IFolderStore?
             }
 
             erased.ForEach(folder.Intents.Settle);
+
+            // What has settled meanwhile is durable at the bank.
+            upTo = folder.Intents.Unsettled.Count > 0 ? upTo : 0;
             bool durably = upTo > 0 || erased.Count > 0;
             folder.Intents.Flush(durably);
             if (durably && store is not null)
@@ -68,6 +80,15 @@ public sealed class IntentWriter(ClientFolder folder, Inbox inbox, IFolderStore?
         }
 
         folder.Intents.EnsurePendingAreKept();
+    }
+
+    private void Add(Note note, bool mayWait)
+    {
+        _notes.Writer.TryWrite(note);
+        if (!mayWait)
+        {
+            _pause.End();
+        }
     }
 
     /// <returns>The number of the intent; 0 when the note needs no flush.</returns>

@@ -24,7 +24,10 @@ public sealed class Rechecks
     private readonly ConcurrentDictionary<string, Withdrawn> _withdrawn = new();
     private volatile bool _isUsed;
     private IReadOnlyList<Transfer> _requested = [];
-    private bool _isDue;
+
+    /// <summary>Whether <see cref="TakeCancellations"/> must be called. Ask on the loop, after each step and before
+    /// signing a request.</summary>
+    public bool IsDue { get; private set; }
 
     /// <summary>Call it for every order, before that is submitted.</summary>
     public void Add(TransferId id, string key, Recheck? check)
@@ -55,20 +58,17 @@ public sealed class Rechecks
         }
 
         _requested = (happened as ClientEvent.Requested)?.Transfers ?? _requested;
-        _isDue |= happened is ClientEvent.Requested or ClientEvent.Received;
+        IsDue |= happened is ClientEvent.Requested or ClientEvent.Received;
         if (SubmitResult.EndOf(happened) is { } ended)
         {
             _checks.TryRemove(ended, out _);
         }
     }
 
-    /// <summary>Call it on the loop after each step and before signing a request, until it returns nothing.</summary>
     /// <returns>The inputs that the process must get next.</returns>
-    public ClientInput.Cancel[] TakeCancellations(ClientProcess process) => _isDue ? Run(process) : [];
-
-    private ClientInput.Cancel[] Run(ClientProcess process)
+    public ClientInput.Cancel[] TakeCancellations(ClientProcess process)
     {
-        _isDue = false;
+        IsDue = false;
         List<Withdrawn> failed =
         [
             .. from order in _requested.GroupBy(transfer => _checks.GetValueOrDefault(transfer.Id))

@@ -27,6 +27,9 @@ public sealed class UntoldPayments(IntentWriter intents, IEnumerable<Transfer> e
     public IEnumerable<Transfer> Unreported => _unreported.Where(each => each.Value.Call?.HasEnded != false)
         .Select(each => each.Value.Transfer).Concat(shown.Orders);
 
+    /// <summary>Whether a payment of this caller is kept until its result has been told.</summary>
+    public bool Keeps(ScriptCall? call) => call is not null || HasUser;
+
     /// <summary>The client has taken a payment from its user.</summary>
     public void Accept(Transfer transfer, ScriptCall? call = null)
     {
@@ -46,7 +49,7 @@ public sealed class UntoldPayments(IntentWriter intents, IEnumerable<Transfer> e
     {
         if (!_untold.ContainsKey(id) && !_unreported.ContainsKey(id))
         {
-            intents.Settle(id);
+            intents.Settle(id, mayWait: true);
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Text;
 using Blockchain.Infrastructure;
+using Blockchain.Infrastructure.Loop;
 using Microsoft.Extensions.Logging;
 using Serilog.Extensions.Logging;
 
@@ -15,7 +16,9 @@ internal sealed class BatchingLoggerProvider : ILoggerProvider, IBufferedLog
     private const int MaxBatchCharacters = 32 << 10;
     private static readonly TimeSpan MaxDelay = TimeSpan.FromMilliseconds(50);
 
+    // Appending takes only the first, so it never waits for the disk.
     private readonly Lock _gate = new();
+    private readonly Lock _writing = new();
     private readonly StringBuilder _lines = new(MaxBatchCharacters);
     private readonly Serilog.ILogger _log;
     private readonly SerilogLoggerProvider _serilog;
@@ -36,12 +39,14 @@ internal sealed class BatchingLoggerProvider : ILoggerProvider, IBufferedLog
         lock (_gate)
         {
             _timer.Dispose();
-            Flush();
         }
+
+        Flush();
     }
 
     private void Append(EventId id, string message)
     {
+        bool isDue;
         lock (_gate)
         {
             DateTime now = DateTime.UtcNow;
@@ -53,21 +58,29 @@ internal sealed class BatchingLoggerProvider : ILoggerProvider, IBufferedLog
             bool isTimed = _lines.Length > 0 || _timer.Change(MaxDelay, Timeout.InfiniteTimeSpan);
             _lines.Append(_prefix.Text).Append(message).Append(" [").Append(id.Id).Append(' ').Append(id.Name)
                 .AppendLine("]");
-            if (!isTimed || _lines.Length >= MaxBatchCharacters)
-            {
-                Flush();
-            }
+            isDue = !isTimed || _lines.Length >= MaxBatchCharacters;
+        }
+
+        if (isDue && !LoopThread.IsBorrowed)
+        {
+            Flush();
         }
     }
 
     public void Flush()
     {
-        lock (_gate)
+        lock (_writing)
         {
-            if (_lines.Length > 0)
+            string lines;
+            lock (_gate)
             {
-                _log.Write(LogLine.Batch(_lines.ToString()));
+                lines = _lines.ToString();
                 _lines.Clear();
+            }
+
+            if (lines.Length > 0)
+            {
+                _log.Write(LogLine.Batch(lines));
             }
         }
     }

@@ -103,7 +103,11 @@ public static class ApiAdapter
                 null => Task.CompletedTask,
                 byte[] bytes => TypedResults.Bytes(bytes, response.ContentType).ExecuteAsync(http),
                 string text => TypedResults.Text(text, response.ContentType).ExecuteAsync(http),
-                var value => http.Response.WriteAsJsonAsync(value, json.SerializerOptions.GetTypeInfo(value.GetType())),
+
+                // With its length known, a response is one write and not two chunks.
+                var value => TypedResults.Bytes(
+                    JsonSerializer.SerializeToUtf8Bytes(value, json.SerializerOptions.GetTypeInfo(value.GetType())),
+                    "application/json; charset=utf-8").ExecuteAsync(http),
             };
         }
     }

@@ -3,7 +3,9 @@ using System.Net;
 using System.Text.Json.Serialization;
 using Blockchain.Infrastructure.Http;
 using Blockchain.Infrastructure.Keys;
+using Blockchain.Infrastructure.Links;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Diagnostics.HealthChecks;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -106,6 +108,15 @@ public static class ServiceDefaults
         builder.Services.AddHealthChecks();
         return builder;
     }
+
+    /// <summary>For a server of links. Kestrel then handles a read on the thread that completed it: a thread of the
+    /// pool, unless the connection has become a link with <see cref="InlineSwitch"/>.</summary>
+    public static void SkipKestrelQueues(this WebApplicationBuilder builder) =>
+        builder.WebHost.UseSockets(static sockets => sockets.UnsafePreferInlineScheduling = true);
+
+    /// <inheritdoc cref="InlineSockets.SwitchOf"/>
+    public static Action<bool>? InlineSwitch(this HttpContext context) =>
+        InlineSockets.SwitchOf(context.Features.Get<IConnectionSocketFeature>()?.Socket);
 
     /// <summary>Publishes the counters of a meter, and those of the runtime.</summary>
     /// <param name="meter">Name under which the process asks <see cref="IMeterFactory"/> for its meter.</param>

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using System.Net.WebSockets;
 using Blockchain.Infrastructure.Http;
 using Blockchain.Infrastructure.Keys;
@@ -15,12 +16,14 @@ internal sealed class DirectTransport : ITransport
 
     public async Task<DialedLink> DialAsync(Uri address, LinkParties parties, CancellationToken cancel)
     {
-        WebSocket socket = await LinkDial.ConnectAsync(address, cancel, parties.Keys).ConfigureAwait(false);
+        Socket? tcp = null;
+        WebSocket socket = await LinkDial.ConnectAsync(address, cancel, parties.Keys, opened => tcp = opened)
+            .ConfigureAwait(false);
         try
         {
             LinkTerms terms = await Handshake.ConnectAsync(socket, parties, LinkBinding.ForDial(address), cancel)
                 .ConfigureAwait(false);
-            return new DialedLink(socket, terms);
+            return new DialedLink(socket, terms) { SetInline = InlineSockets.SwitchOf(tcp) };
         }
         catch
         {

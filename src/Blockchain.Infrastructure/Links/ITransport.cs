@@ -28,5 +28,8 @@ public sealed record LinkParties(Hash Ledger, int Self, KeyPair Keys, int Peer, 
 /// <summary>An authenticated connection.</summary>
 public sealed record DialedLink(WebSocket Socket, LinkTerms Terms) : IDisposable
 {
+    /// <inheritdoc cref="LinkConnection.SetInline"/>
+    public Action<bool>? SetInline { get; init; }
+
     public void Dispose() => Socket.Dispose();
 }

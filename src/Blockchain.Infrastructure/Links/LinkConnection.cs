@@ -30,6 +30,10 @@ public sealed class LinkConnection(
     /// <summary>What was written so far, together with the other connections that share the counters.</summary>
     public LinkCounters Counters => _counters;
 
+    /// <summary>Moves reading to the socket thread while the link runs; null to read on the pool. The receiver of
+    /// frames must then never block.</summary>
+    public Action<bool>? SetInline { private get; init; }
+
     /// <summary>Whether half of the outbox is in use, so that a sender should hold back what it can send later.
     /// </summary>
     public bool IsCongested => _outbox.IsHalfFull;
@@ -102,6 +106,7 @@ public sealed class LinkConnection(
             CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _failed.Token);
         try
         {
+            SetInline?.Invoke(true);
             await ReadAsync(onFrame, stop.Token);
             await SayGoodbyeAsync(new Goodbye(WebSocketCloseStatus.NormalClosure, string.Empty), stop.Token);
         }
@@ -116,6 +121,13 @@ public sealed class LinkConnection(
         }
         finally
         {
+            if (SetInline is not null)
+            {
+                // The caller may block, if only to log the end.
+                SetInline(false);
+                await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            }
+
             await stop.CancelAsync();
             if (socket.State != WebSocketState.Closed)
             {

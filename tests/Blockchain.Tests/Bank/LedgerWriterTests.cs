@@ -48,35 +48,7 @@ public sealed class LedgerWriterTests
         _store.Count.Should().Be(1);
     }
 
-    /// <summary>The sample begins with five blocks of the bank; then client 2 pays, client 3 twice, and client 1 three
-    /// times.</summary>
-    [Fact]
-    public async Task A_commit_waits_for_the_next_who_pays_but_not_for_one_who_pays_alone()
-    {
-        LedgerWriter writer = Create(Timeout.InfiniteTimeSpan);
-        for (int i = 0; i < 7; i++)
-        {
-            writer.Add(Next());
-        }
-
-        Task running = writer.RunAsync();
-        (await TakeAsync()).Blocks.Should().HaveCount(7);
-        writer.Add(Next());
-        (await TakeAsync()).Blocks.Should().HaveCount(1, "client 3 pays again, and nobody else does");
-
-        writer.Add(Next());
-        Task<LedgerBatch> next = TakeAsync();
-        SpinWait.SpinUntil(() => writer.Delays == 1, Patience).Should().BeTrue("client 3 may be about to pay, too");
-        writer.Waiting.Should().Be(1);
-        next.IsCompleted.Should().BeFalse();
-        writer.Add(Next());
-        (await next).Blocks.Should().HaveCount(2);
-        writer.Complete();
-        await running.WaitAsync(Patience);
-    }
-
-    private LedgerWriter Create(TimeSpan moment = default) =>
-        new(_store, batch => _persisted.Writer.TryWrite(batch), moment);
+    private LedgerWriter Create() => new(_store, batch => _persisted.Writer.TryWrite(batch));
 
     /// <summary>Has a first commit under way until the store is released.</summary>
     private async Task HoldFirstAsync(LedgerWriter writer)

@@ -288,7 +288,7 @@ internal sealed class NetworkSession : IPartialSession, ISyncTarget
             }
         }
 
-        next.AddRange(Rechecks.TakeCancellations(Process));
+        next.AddRange(Rechecks.IsDue ? Rechecks.TakeCancellations(Process) : []);
         return [.. next];
     }
 }

@@ -50,9 +50,10 @@ public sealed class CostTests
         (network.Commits - commits).Should().BeLessThanOrEqualTo(Sections);
     }
 
-    /// <summary>The visits are the order, its flush, RECEIPT and DURABLE. Each peer would add its REPLY.</summary>
+    /// <summary>The visits are the order, RECEIPT and DURABLE, and one more for a flush of the intents. Each peer
+    /// would add its REPLY.</summary>
     [Fact]
-    public async Task A_payment_over_HTTP_takes_four_inbox_visits_one_flush_of_its_intent_and_one_commit()
+    public async Task A_payment_over_HTTP_takes_three_inbox_visits_and_one_commit()
     {
         PausableTime time = new();
         await using SmallNetwork network = new();
@@ -69,14 +70,12 @@ public sealed class CostTests
         for (int i = 1; i <= Sections; i++)
         {
             (await api.PayAsync(new PaymentRequest("bob", "0.01"), key: $"k{i}")).Status.Should().Be("SUCCESS");
-            SpinWait.SpinUntil(() => alice.Service.Costs.Flushes >= before.Flushes + i, SmallNetwork.Patience)
-                .Should().BeTrue("every intent is flushed, even if the bank is faster");
         }
 
         var after = alice.Service.Costs;
-        PerPayment(after.Visits - before.Visits).Should().Be(4);
-        PerPayment(after.Flushes - before.Flushes).Should().Be(1);
-        PerPayment(after.Writes - before.Writes).Should().BeInRange(1, 2, "its settlement can share a write");
+        long flushes = after.Flushes - before.Flushes;
+        PerPayment(after.Visits - before.Visits - flushes).Should().Be(3);
+        flushes.Should().BeLessThan(Sections, "an intent with a key that settles within the pause needs no flush");
         PerPayment(network.Bank.Service.Commits - commits).Should().Be(1);
 
         // Rounding disregards a heartbeat or checkpoint that was under way at the start.

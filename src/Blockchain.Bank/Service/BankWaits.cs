@@ -2,34 +2,34 @@ using Blockchain.Core.Protocol.Bank;
 
 namespace Blockchain.Bank.Service;
 
-/// <content>Calls that wait for the bank's state to change.</content>
-public sealed partial class BankService
+/// <summary>Calls that wait for the bank's state to change.</summary>
+internal sealed class BankWaits(BankService service)
 {
     private readonly List<(Func<BankProcess, bool> IsDue, TaskCompletionSource<bool> Woken)> _waiters = [];
 
     /// <summary>Completes as soon as a condition holds.</summary>
     /// <param name="isMet">Asked on the loop after every step, so it must be cheap.</param>
     /// <exception cref="BankBusyException">The bank stops or is overloaded.</exception>
-    internal Task UntilAsync(Func<BankProcess, bool> isMet, CancellationToken cancel) =>
+    public Task UntilAsync(Func<BankProcess, bool> isMet, CancellationToken cancel) =>
         RetryAsync(bank => isMet(bank) ? bank : null, isMet, cancel);
 
     /// <summary>Runs an attempt on the loop until it has a result. Every tick repeats it too, so that it notices a
     /// deadline or a lost store.</summary>
     /// <param name="isDue">Asked after every later step: whether to repeat it at once.</param>
     /// <exception cref="BankBusyException">The bank stops or is overloaded.</exception>
-    internal async Task<T> RetryAsync<T>(
+    public async Task<T> RetryAsync<T>(
         Func<BankProcess, T?> attempt, Func<BankProcess, bool> isDue, CancellationToken cancel)
         where T : class
     {
         while (true)
         {
             TaskCompletionSource<bool> woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
-            if (await ReadAsync(bank => attempt(bank) ?? Enlist(woken), cancel) is { } result)
+            if (await service.ReadAsync(bank => attempt(bank) ?? Enlist(woken), cancel) is { } result)
             {
                 return result;
             }
 
-            await UntilEndAsync(woken.Task, cancel);
+            await service.UntilEndAsync(woken.Task, cancel);
         }
 
         T? Enlist(TaskCompletionSource<bool> woken)
@@ -39,11 +39,12 @@ public sealed partial class BankService
         }
     }
 
-    private void WakeWaiters(bool isTick)
+    /// <summary>Call it on the loop after every step.</summary>
+    public void Wake(BankProcess bank, bool isTick)
     {
         for (int i = _waiters.Count - 1; i >= 0; i--)
         {
-            if (isTick || _waiters[i].IsDue(_process))
+            if (isTick || _waiters[i].IsDue(bank))
             {
                 _waiters[i].Woken.SetResult(true);
                 _waiters.RemoveAt(i);
