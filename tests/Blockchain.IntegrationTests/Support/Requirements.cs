@@ -42,12 +42,13 @@ public sealed class NativeFactAttribute : FactAttribute
     }
 }
 
-/// <summary>A test that makes flushes fail with strace.</summary>
+/// <summary>A test that needs strace.</summary>
 public sealed class StraceFactAttribute : FactAttribute
 {
-    public StraceFactAttribute()
+    /// <param name="also">The attribute for whatever else the test needs.</param>
+    public StraceFactAttribute(Type? also = null)
     {
-        Skip = Strace.WhyNot;
+        Skip = Strace.WhyNot ?? (also is null ? null : (FactAttribute?)Activator.CreateInstance(also))?.Skip;
     }
 }
 
