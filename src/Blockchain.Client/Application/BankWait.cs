@@ -204,8 +204,14 @@ public sealed class BankWait(
     /// <returns>Null once the client has what an operation needs; otherwise why the wait has ended.</returns>
     private async Task<Rejection?> JoinAsync(Needs needs, DownloadWatch download, CancellationToken cancellationToken)
     {
-        using Lookout joins = new(session, time, Lookout.IsJoin);
         session.Join();
+        if (session.IsKnownMember && await UnreadyStatusAsync(needs, cancellationToken) is null)
+        {
+            // Every payment comes through here, and a member needs no listener.
+            return null;
+        }
+
+        using Lookout joins = new(session, time, Lookout.IsJoin);
         bool needsBank = needs is Needs.Bank or Needs.Membership;
         (string? refusal, string? place) = (null, null);
         long since = download.AdvancedAt;
