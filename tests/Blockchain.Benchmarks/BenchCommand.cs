@@ -5,6 +5,7 @@ using Blockchain.Benchmarks.Callers;
 using Blockchain.Benchmarks.Classes;
 using Blockchain.Benchmarks.Distance;
 using Blockchain.Benchmarks.Downloads;
+using Blockchain.Benchmarks.Features;
 using Blockchain.Benchmarks.Grading;
 using Blockchain.Benchmarks.Groups;
 using Blockchain.Benchmarks.Growth;
@@ -221,6 +222,7 @@ internal static class BenchCommand
             scripts/bench --list 100000
             scripts/bench --native --preview 10000
             scripts/bench --native --lab 1000 --rounds 1 --runs 3
+            scripts/bench --native --features 30,300,3000 --runs 3
             scripts/bench --downloads 300
             scripts/bench --page 100000
             scripts/bench --tabs 20
@@ -233,7 +235,8 @@ internal static class BenchCommand
                 Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Logging,
                 Tabs.Option, RoundTrip.Option, Bursts.Option, Minutes.Option, Newcomer.Option, Callers.Option, Quick,
                 Program.Option, Native, Json, WalletRun.Blocks.Option, SignerRun.Count.Option, RepeatedRun.Count.Option,
-                PreviewRun.Rows.Option, BackupCost.Option, GradingRun.Seeds.Option, .. JoinCommand.Options,
+                PreviewRun.Rows.Option, BackupCost.Option, GradingRun.Seeds.Option, FeatureRun.Sizes.Option,
+                .. JoinCommand.Options,
             ],
             context => context.Settings.Read(RepeatedRun.Count) is > 1 and int runs
                 ? RepeatedRun.RunAsync(runs, context.Settings.Read(Json), context.Stopping)
@@ -269,6 +272,7 @@ internal static class BenchCommand
         (int deposits, int rows, int tabs) = (settings.Read(Deposits), ReadList(settings), settings.Read(Tabs));
         ((int members, int slowdown, bool follow), int seeds) = (ReadClass(settings), settings.Read(GradingRun.Seeds));
         (DistanceOptions? distance, SimulatedDistance? phones) = (ReadDistance(context, members), ReadPhones(settings));
+        int[]? features = settings.Read(FeatureRun.Sizes);
         (bool IsGiven, string Name)[] kinds =
         [
             (isPow, "--pow"), (isGrowth, "--growth"), (isTls, "--tls"), (isStranger, "--stranger"),
@@ -279,6 +283,7 @@ internal static class BenchCommand
             (settings.IsGiven(Callers), "--callers"), (settings.Read(Quick), "--quick"), (hall is not null, "--hall"),
             (members + rows + behind + seeds == 0 && callers is null && distance is null && settings.IsGiven(Against),
                 "--against"), (keys > 0, "--signers"), (previewed > 0, "--preview"), (mined > 0, "--wallet"),
+            (features is not null, "--features"),
         ];
         RefuseCombination(settings, kinds);
         ChooseProgram(settings, isInProcess: isPow || isGrowth || slowdown > 0 || keys > 0);
@@ -315,6 +320,7 @@ internal static class BenchCommand
                 : behind > 0 ? await NewcomerRun.RunAsync(options.Data, behind, other, asJson, cancel)
                 : entries > 0 ? await PageRun.RunAsync(options, entries, asJson, cancel)
                 : mined > 0 ? await WalletRun.RunAsync(options, mined, asJson, cancel)
+                : features is not null ? await FeatureRun.RunAsync(options.Data, features, asJson, cancel)
                 : isRecovery ? await RecoverAsync(options, asJson, cancel)
                 : other is null ? await RunAsync(options, clients, asJson, cancel)
                 : await CompareAsync(options, clients, other, asJson, cancel);

@@ -8,6 +8,8 @@ namespace Blockchain.Benchmarks.Callers;
 /// ones. The meter keeps the last reading of every process and thread, so it must be read regularly.</remarks>
 internal sealed class UsageMeter(IReadOnlyList<int> processIds)
 {
+    private const int UsageOfChildren = -1;
+
     private readonly Dictionary<int, double> _cpuMs = [];
     private readonly Dictionary<string, long> _switches = [];
 
@@ -23,6 +25,15 @@ internal sealed class UsageMeter(IReadOnlyList<int> processIds)
         }
 
         return (_cpuMs.Values.Sum(), _switches.Values.Sum());
+    }
+
+    /// <summary>The total for the children of this process that have exited, and have been waited for.</summary>
+    public static double CpuSecondsOfReapedChildren()
+    {
+        // It begins with the user and system times, each as seconds and microseconds.
+        nint[] usage = new nint[18];
+        _ = GetUsage(UsageOfChildren, usage);
+        return usage[0] + usage[2] + ((usage[1] + usage[3]) / 1e6);
     }
 
     private void ReadProcess(string process, int id)
@@ -55,6 +66,9 @@ internal sealed class UsageMeter(IReadOnlyList<int> processIds)
 
     [DllImport("libc", EntryPoint = "clock_gettime")]
     private static extern int GetTime(int clock, [Out] nint[] secondsAndNanoseconds);
+
+    [DllImport("libc", EntryPoint = "getrusage")]
+    private static extern int GetUsage(int who, [Out] nint[] usage);
 
     private static long Number(string text) => long.Parse(text, CultureInfo.InvariantCulture);
 

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
+using Blockchain.Benchmarks.Callers;
 using Blockchain.Benchmarks.Network;
 using Blockchain.Hosting.Commands.Processes;
 using Blockchain.Hosting.Commands.Settings;
@@ -14,7 +15,6 @@ internal static class GradingRun
 {
     private const int Levels = 5;
     private const int SetChildSubreaper = 36;
-    private const int UsageOfChildren = -1;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(30);
 
@@ -64,7 +64,7 @@ internal static class GradingRun
     private static async Task<Cost> MeasureAsync(Checkout checkout, int seeds, CancellationToken cancel)
     {
         string node = Path.Combine(AppContext.BaseDirectory, "corpus", "node.py");
-        (double cpu, long start) = (CpuOfChildren(), Stopwatch.GetTimestamp());
+        (double cpu, long start) = (UsageMeter.CpuSecondsOfReapedChildren(), Stopwatch.GetTimestamp());
         await using (ChildProcess lab = checkout.Start(
             "the lab", "lab", "--level", "all", "--seeds", $"1..{seeds}", "--json",
             "--node", $"python3 -B \"{node}\" lamport selective"))
@@ -86,15 +86,7 @@ internal static class GradingRun
             cancel.ThrowIfCancellationRequested();
         }
 
-        return new Cost(CpuOfChildren() - cpu, elapsed);
-    }
-
-    private static double CpuOfChildren()
-    {
-        // It begins with the user and system times, each as seconds and microseconds.
-        nint[] usage = new nint[18];
-        _ = getrusage(UsageOfChildren, usage);
-        return usage[0] + usage[2] + ((usage[1] + usage[3]) / 1e6);
+        return new Cost(UsageMeter.CpuSecondsOfReapedChildren() - cpu, elapsed);
     }
 
     [DllImport("libc")]
@@ -102,9 +94,6 @@ internal static class GradingRun
 
     [DllImport("libc")]
     private static extern int wait(nint status);
-
-    [DllImport("libc")]
-    private static extern int getrusage(int who, [Out] nint[] usage);
 
     private sealed record Cost(double Cpu, double Elapsed);
 }

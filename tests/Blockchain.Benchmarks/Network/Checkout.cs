@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Blockchain.Hosting.Commands.Processes;
 using Blockchain.Infrastructure;
 
@@ -82,6 +83,10 @@ internal sealed class Checkout
     /// <param name="title">What to call it when it fails.</param>
     public ChildProcess Start(string title, params IEnumerable<string> arguments) =>
         ChildProcess.StartFile(title, _program[0], [.. _program[1..], .. arguments]);
+
+    /// <summary>Runs <c>blockchain</c> to its end, without input.</summary>
+    public Task<ProcessTextOutput> RunAsync(IEnumerable<string> arguments, CancellationToken cancel) =>
+        Process.RunAndCaptureTextAsync(_program[0], [.. _program[1..], .. arguments], cancel);
 
     /// <summary>Starts a process that runs clients under load.</summary>
     /// <param name="title">What to call it when it fails.</param>
