@@ -295,11 +295,8 @@ internal static class BenchCommand
             return isPow ? RunPow(options, asJson, cancel) : SignerRun.Run(keys, options.Rounds, asJson, cancel);
         }
 
-        Tell($"measuring the {(Checkout.Own.IsNative ? "native" : "precompiled")} program");
-        options = options with { Data = CreateScratch(options.Data).FullName };
-        try
-        {
-            return callers is not null ? await RunCallersAsync(context, options, callers, other)
+        return await InScratchAsync(options, async options =>
+            callers is not null ? await RunCallersAsync(context, options, callers, other)
                 : tabs > 0 ? await TabRun.RunAsync(options, tabs, asJson, cancel)
                 : distance is { } far ? await DistanceRun.RunAsync(far, options.Data, other, asJson, cancel)
                 : isGrowth ? await GrowAsync(options, blocks, asJson, cancel)
@@ -323,7 +320,16 @@ internal static class BenchCommand
                 : features is not null ? await FeatureRun.RunAsync(options.Data, features, asJson, cancel)
                 : isRecovery ? await RecoverAsync(options, asJson, cancel)
                 : other is null ? await RunAsync(options, clients, asJson, cancel)
-                : await CompareAsync(options, clients, other, asJson, cancel);
+                : await CompareAsync(options, clients, other, asJson, cancel));
+    }
+
+    private static async Task<int> InScratchAsync(BenchOptions options, Func<BenchOptions, Task<int>> measure)
+    {
+        Tell($"measuring the {(Checkout.Own.IsNative ? "native" : "precompiled")} program");
+        options = options with { Data = CreateScratch(options.Data).FullName };
+        try
+        {
+            return await measure(options);
         }
         finally
         {

@@ -32,6 +32,16 @@ public sealed class BenchTests : IDisposable
 
     [LongFact]
     [Trait("Stage", "benchmarks")]
+    public async Task Every_feature_does_its_job_and_is_timed()
+    {
+        RunResult result = await RunAsync("--features", "11", "--json", "--data", _data.Path);
+
+        result.ExitCode.Should().Be(0, result.ToString());
+        result.Lines.Should().HaveCountGreaterThan(70).And.AllSatisfy(line => line.Should().Contain("\"elapsed_s\":"));
+    }
+
+    [LongFact]
+    [Trait("Stage", "benchmarks")]
     public async Task One_object_on_one_line_has_ratios_counts_and_equal_chains()
     {
         RunResult result = await RunAsync(
