@@ -127,15 +127,15 @@ inline on_release(from) {
 #define MAY_PASS(other) ((other) == me || (LEAST(other) && HEARD_LATER(other)))
 #endif
 
-/* TopUp.IsDue: the own request is first, or second with a later word of everyone. */
+/* TopUp.IsDue: the own request is first or second, with a later word of everyone. */
 #define AHEAD(other) ((other) != me && !LEAST(other) -> 1 : 0)
 #define HEARD(other) ((other) == me || HEARD_LATER(other))
-#define IS_SECOND (AHEAD(0) + AHEAD(1) + AHEAD(2) == 1 && HEARD(0) && HEARD(1) && HEARD(2))
 #ifdef NOFIRST
-#define IS_DUE IS_SECOND
+#define IS_NEXT (AHEAD(0) + AHEAD(1) + AHEAD(2) == 1)
 #else
-#define IS_DUE (AHEAD(0) + AHEAD(1) + AHEAD(2) == 0 || IS_SECOND)
+#define IS_NEXT (AHEAD(0) + AHEAD(1) + AHEAD(2) <= 1)
 #endif
+#define IS_DUE (IS_NEXT && HEARD(0) && HEARD(1) && HEARD(2))
 
 /* With NOFIFO the first message of a kind may overtake those of the other kinds. */
 #ifdef NOFIFO
@@ -170,7 +170,7 @@ end:
     do
     :: atomic { own == 0 && rounds < ROUNDS ->
 #ifdef TOPUP
-        is_open = (queue[0] | queue[1] | queue[2]) != 0;
+        if :: is_open = true :: skip fi;
 #endif
         clock++; own = clock; broadcast(REQUEST, own) }
 

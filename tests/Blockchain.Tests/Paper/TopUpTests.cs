@@ -25,6 +25,24 @@ public sealed class TopUpTests
     }
 
     [Fact]
+    public void After_a_shared_turn_a_request_stays_open_even_at_the_head_of_the_queue()
+    {
+        TestNetwork network = new(3);
+        int[] entered = [2, 3, 2];
+        foreach (int count in entered)
+        {
+            for (int i = 0; i < count; i++)
+            {
+                network.Pay(2, 3, "0.01");
+            }
+
+            network.Run();
+        }
+
+        Requests(network).Should().Equal(1, 1, 1, 2, 2);
+    }
+
+    [Fact]
     public void Nothing_is_added_once_the_request_is_signed()
     {
         TestNetwork network = Queued(out _);

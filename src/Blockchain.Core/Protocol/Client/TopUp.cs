@@ -4,23 +4,30 @@ using Blockchain.Core.Ledger;
 namespace Blockchain.Core.Protocol.Client;
 
 /// <summary>
-/// A request that queues behind another stays open, and takes along the transfers that are entered until it is next in
-/// line. They would otherwise wait for a second turn. The others learn of them from its RELEASE.
+/// Under load, a request stays open, and takes along the transfers that are entered until it is next in line.
+/// They would otherwise wait for a second turn. The others learn of them from its RELEASE.
 /// </summary>
 internal sealed class TopUp(ClientContext context, IntentBook intents, CatchUp delays)
 {
     /// <summary>Bounds a RELEASE, which the bank may have to relay to every member.</summary>
     private const int MaxTransfers = 128;
 
-    /// <summary>False for a follower, whose request is sent ahead, and for a client that someone has slowed down or is
-    /// watching.</summary>
-    public bool IsWanted => context.State is { TopsUp: true, Follows: false }
+    private int _lastSize;
+
+    // A follower's request is sent ahead instead. Whoever slows a client down or watches it must see every request.
+    private bool IsWanted => context.State is { TopsUp: true, Follows: false }
         && context is { AlwaysReplies: false, TakesStrictTurns: false } && delays.DelayMs == 0;
 
-    /// <summary>Whether at most one turn is left to wait for, during which the request can be signed.</summary>
-    public static bool IsDue(OwnRequest own, LamportMutex mutex) => mutex.IsFirst
-        || (mutex.Queue.Entries is [_, var second, ..] && second.Token == own.Token
-            && mutex.HeardLaterThan(own.Token) == mutex.Others.Count);
+    /// <summary>Whether the request has all its replies, and at most one turn to wait for while it is signed.</summary>
+    public static bool IsDue(OwnRequest own, LamportMutex mutex) =>
+        mutex.HeardLaterThan(own.Token) == mutex.Others.Count
+        && mutex.Queue.Entries.Take(2).Any(entry => entry.Token == own.Token);
+
+    /// <summary>Whether a new request stays open. A lone payment does not, so that it is signed while the others reply.
+    /// </summary>
+    public bool Opens(Token? predecessor) => IsWanted && (predecessor is not null || _lastSize > 1);
+
+    public void OnReleased(OwnRequest own) => _lastSize = own.Transfers.Count;
 
     /// <summary>Takes the waiting transfers that the request has room for. An atomic batch goes alone.</summary>
     public IReadOnlyList<Transfer> Take(OwnRequest own) =>
