@@ -128,6 +128,7 @@ public sealed class ClientHost : IAsyncDisposable
         builder.Services.AddClient(options, folder, time);
         WebApplication web = builder.Build();
         web.ListenAt(options.Listen.ToString(), options.Tls);
+        web.Use(InlinePayments.ServeAsync);
         ErrorPages.Use(
             web, web.Services.GetRequiredService<ILogger<ClientHost>>(), static _ => null,
             static request => HttpMethods.IsPost(request.Method) ? OwnerRoutes.Expected : null);

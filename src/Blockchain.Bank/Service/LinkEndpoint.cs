@@ -58,8 +58,10 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
             client = terms.Peer;
             ConnectionRoom.Keep(context);
             LogUp(client);
-            LinkConnection connection =
-                new(socket, service.LinkCounters, hasChecksums: true) { SetInline = context.InlineSwitch() };
+            LinkConnection connection = new(socket, service.LinkCounters, hasChecksums: true)
+            {
+                SetInline = InlineConnection.SwitchOf(context),
+            };
             ClientLink link = new(
                 client, key!.Value, connection, _cache, service, endpoint => Reachable(endpoint, context))
             { Version = terms.Version };

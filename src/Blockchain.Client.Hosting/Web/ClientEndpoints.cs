@@ -137,7 +137,7 @@ internal static class ClientEndpoints
         using WebSocket socket = await context.WebSockets.AcceptWebSocketAsync().ConfigureAwait(false);
         await peers.AcceptAsync(
             socket, context.UsesTls(), () => ConnectionRoom.Keep(context), context.RequestAborted,
-            context.InlineSwitch())
+            InlineConnection.SwitchOf(context))
             .ConfigureAwait(false);
         return TypedResults.Empty;
     }

@@ -2,6 +2,7 @@ using Blockchain.Client.Application;
 using Blockchain.Infrastructure;
 using Blockchain.Infrastructure.Errors;
 using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Loop;
 using Microsoft.Extensions.Logging;
 
 namespace Blockchain.Client.Api;
@@ -47,6 +48,7 @@ internal static partial class Admission
                 return ApiResponse.Unavailable(detail);
             }
 
+            await LoopThread.ToPoolAsync();
             LogDefect(app.Logger, error);
             return ApiResponse.Problem(500, "defect", "Internal error", detail);
         }

@@ -3,6 +3,7 @@ using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol.Client;
 using Blockchain.Infrastructure.Links;
+using Blockchain.Infrastructure.Loop;
 
 namespace Blockchain.Client.Links;
 
@@ -19,7 +20,7 @@ internal sealed class BankQueries(ClientFolder folder, Inbox inbox, TimeProvider
     public async ValueTask AnswerAsync(FromBank.Query query, LinkConnection connection, CancellationToken cancel)
     {
         // This is called on the socket thread, and may read the chain's file.
-        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        await LoopThread.ToPoolAsync();
         ToBank answer = query is FromBank.GetBlocks wanted
             ? new ToBank.Blocks(query.Id, await ReadAsync(wanted.From, cancel).ConfigureAwait(false))
             : await inbox.AskAsync(process => DescribeLock(query.Id, process)).ConfigureAwait(false);

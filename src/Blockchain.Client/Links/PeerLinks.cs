@@ -282,7 +282,7 @@ public sealed partial class PeerLinks
         }
 
         await _delay.PostAsync(peer, new ClientInput.FromPeer(frame), _stop).ConfigureAwait(false);
-        if (waits)
+        if (waits && _inbox.Items.Count > 0)
         {
             await _inbox.AskAsync(static _ => true).ConfigureAwait(false);
         }

@@ -133,8 +133,12 @@ public sealed partial class ClientService
     {
         long now = time.GetUtcNow().ToUnixTimeMilliseconds();
         TransferId id = TransferIds.Create(now, 1)[0];
-        return SubmitResult.TryFollowAsync(
-            Events, id, decline => inbox.LendAsync(process => Visit(process, decline), CancellationToken.None));
+        return SubmitResult.TryFollowAsync(Events, id, decline => Post(process => Visit(process, decline)));
+
+        // A visit writes to the history's file.
+        ValueTask Post(InboxItem visit) => history is null
+            ? inbox.LendAsync(visit, CancellationToken.None)
+            : inbox.PostAsync(visit, CancellationToken.None);
 
         ClientInput? Visit(ClientProcess process, Action<Exception?> decline)
         {

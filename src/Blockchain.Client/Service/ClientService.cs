@@ -197,6 +197,7 @@ public sealed partial class ClientService(
             }
 
             Flush();
+            Events.ResumeWaiters();
             if (_released is { } released)
             {
                 _released = null;

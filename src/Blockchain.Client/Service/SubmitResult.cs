@@ -32,6 +32,7 @@ public sealed record SubmitResult(TransferId Id, SubmitFault? Fault, Task<Client
             told.Dispose();
             told.Complete(fault);
         }).ConfigureAwait(false);
+        await PrepareAsync(told).ConfigureAwait(false);
         if (!await told.Reader.WaitToReadAsync().ConfigureAwait(false) && isDeclined)
         {
             return null;
@@ -93,10 +94,15 @@ public sealed record SubmitResult(TransferId Id, SubmitFault? Fault, Task<Client
     {
         using (told)
         {
+            await PrepareAsync(told).ConfigureAwait(false);
             return await NextAsync(told).ConfigureAwait(false) as ClientEvent.Settled
                 ?? throw new OperationCanceledException("the transfer was cancelled");
         }
     }
+
+    // After this wait, the read finds its event at once. A read that waits itself continues on the pool.
+    private static Task PrepareAsync(Broadcast<ClientEvent>.Listener told) =>
+        LoopThread.CallerNeverBlocks ? told.WaitInlineAsync() : Task.CompletedTask;
 
     private static async Task<ClientEvent> NextAsync(Broadcast<ClientEvent>.Listener told)
     {

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Blockchain.Core.Bytes;
 using Blockchain.Infrastructure.Http;
+using Blockchain.Infrastructure.Loop;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http;
@@ -49,6 +50,7 @@ public static partial class ErrorPages
         };
         if (page is IStatusCodeHttpResult { StatusCode: 500 } && fault is not null)
         {
+            await LoopThread.ToPoolAsync();
             LogDefect(logger, fault, context.Request.Path);
         }
 

@@ -3,9 +3,7 @@ using System.Net;
 using System.Text.Json.Serialization;
 using Blockchain.Infrastructure.Http;
 using Blockchain.Infrastructure.Keys;
-using Blockchain.Infrastructure.Links;
 using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Diagnostics.HealthChecks;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -68,7 +66,11 @@ public static class ServiceDefaults
             kestrel.ConfigureEndpointDefaults(listen =>
             {
                 listen.Protocols = HttpProtocols.Http1;
-                listen.Use(next => connection => room.ServeAsync(connection, next));
+                listen.Use(next => connection =>
+                {
+                    InlineConnection.Wrap(connection);
+                    return room.ServeAsync(connection, next);
+                });
             });
             kestrel.ConfigureHttpsDefaults(https =>
             {
@@ -110,13 +112,15 @@ public static class ServiceDefaults
     }
 
     /// <summary>For a server of links. Kestrel then handles a read on the thread that completed it: a thread of the
-    /// pool, unless the connection has become a link with <see cref="InlineSwitch"/>.</summary>
+    /// pool, unless the connection is an <see cref="InlineConnection"/> that is switched on.</summary>
     public static void SkipKestrelQueues(this WebApplicationBuilder builder) =>
-        builder.WebHost.UseSockets(static sockets => sockets.UnsafePreferInlineScheduling = true);
+        builder.WebHost.UseSockets(static sockets =>
+        {
+            sockets.UnsafePreferInlineScheduling = true;
 
-    /// <inheritdoc cref="InlineSockets.SwitchOf"/>
-    public static Action<bool>? InlineSwitch(this HttpContext context) =>
-        InlineSockets.SwitchOf(context.Features.Get<IConnectionSocketFeature>()?.Socket);
+            // This saves a system call for each message, at the price of 4 KiB for each idle connection.
+            sockets.WaitForDataBeforeAllocatingBuffer = false;
+        });
 
     /// <summary>Publishes the counters of a meter, and those of the runtime.</summary>
     /// <param name="meter">Name under which the process asks <see cref="IMeterFactory"/> for its meter.</param>

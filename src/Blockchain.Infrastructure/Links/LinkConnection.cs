@@ -1,6 +1,7 @@
 using System.Net.WebSockets;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
+using Blockchain.Infrastructure.Loop;
 
 namespace Blockchain.Infrastructure.Links;
 
@@ -125,7 +126,7 @@ public sealed class LinkConnection(
             {
                 // The caller may block, if only to log the end.
                 SetInline(false);
-                await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+                await LoopThread.ToPoolAsync();
             }
 
             await stop.CancelAsync();

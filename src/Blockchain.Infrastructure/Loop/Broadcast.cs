@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Threading.Channels;
 
 namespace Blockchain.Infrastructure.Loop;
@@ -15,6 +16,7 @@ public sealed class Broadcast<T>(int capacity = Broadcast<T>.Capacity)
 
     private readonly Lock _gate = new();
     private readonly List<Listener> _listeners = [];
+    private readonly ConcurrentQueue<TaskCompletionSource> _due = new();
     private T? _end;
     private bool _completed;
 
@@ -79,6 +81,18 @@ public sealed class Broadcast<T>(int capacity = Broadcast<T>.Capacity)
             _listeners.ForEach(static listener => listener.Complete());
             _listeners.Clear();
         }
+
+        ResumeWaiters();
+    }
+
+    /// <summary>Continues, on this thread, each <see cref="Listener.WaitInlineAsync"/> that has news. The loop calls
+    /// it when it has flushed its links.</summary>
+    public void ResumeWaiters()
+    {
+        while (_due.TryDequeue(out TaskCompletionSource? waiter))
+        {
+            waiter.SetResult();
+        }
     }
 
     private Listener Add(Func<T, bool>? hears)
@@ -115,6 +129,7 @@ public sealed class Broadcast<T>(int capacity = Broadcast<T>.Capacity)
         private readonly Broadcast<T> _events;
         private readonly Func<T, bool>? _hears;
         private readonly Channel<T> _channel;
+        private TaskCompletionSource? _waiter;
 
         internal Listener(Broadcast<T> events, Func<T, bool>? hears, int capacity)
         {
@@ -129,8 +144,44 @@ public sealed class Broadcast<T>(int capacity = Broadcast<T>.Capacity)
         /// <inheritdoc/>
         public void Dispose() => _events.Remove(this);
 
-        internal bool TryTell(T happened) => _hears?.Invoke(happened) == false || _channel.Writer.TryWrite(happened);
+        /// <summary>Waits until <see cref="Reader"/> has an event or has ended. What follows runs in
+        /// <see cref="ResumeWaiters"/>, so it must not block.</summary>
+        public Task WaitInlineAsync()
+        {
+            lock (_events._gate)
+            {
+                return Reader.Count > 0 || Reader.Completion.IsCompleted ? Task.CompletedTask : (_waiter = new()).Task;
+            }
+        }
 
-        public void Complete(Exception? fault = null) => _channel.Writer.TryComplete(fault);
+        public void Complete(Exception? fault = null)
+        {
+            lock (_events._gate)
+            {
+                _channel.Writer.TryComplete(fault);
+                MarkDue();
+            }
+        }
+
+        internal bool TryTell(T happened)
+        {
+            if (_hears?.Invoke(happened) == false)
+            {
+                return true;
+            }
+
+            bool isTold = _channel.Writer.TryWrite(happened);
+            MarkDue();
+            return isTold;
+        }
+
+        private void MarkDue()
+        {
+            if (_waiter is not null)
+            {
+                _events._due.Enqueue(_waiter);
+                _waiter = null;
+            }
+        }
     }
 }

@@ -11,6 +11,8 @@ namespace Blockchain.Infrastructure.Loop;
 /// <see cref="LeaveAsync"/> before anything that can block. Its inbox must allow synchronous continuations.</remarks>
 public static class LoopThread
 {
+    private static readonly AsyncLocal<bool> NeverBlocks = new();
+
     [ThreadStatic]
     private static Use _use;
 
@@ -23,6 +25,18 @@ public static class LoopThread
 
     /// <summary>Whether this thread is lent, and so must not block.</summary>
     public static bool IsBorrowed => _use != Use.Own;
+
+    /// <summary>Set for the rest of an async method if nothing in it can block. The loop then resumes it on its own
+    /// thread when a payment has settled.</summary>
+    public static bool CallerNeverBlocks
+    {
+        get => NeverBlocks.Value;
+        set => NeverBlocks.Value = value;
+    }
+
+    /// <summary>Continues on the pool, whatever thread this is. The caller of the method that awaits this may still
+    /// continue on the first thread.</summary>
+    public static ConfiguredTaskAwaitable ToPoolAsync() => YieldIf(true);
 
     /// <summary>Lends this thread for a post, which the caller makes before it disposes of the result.</summary>
     public static Loan Lend()

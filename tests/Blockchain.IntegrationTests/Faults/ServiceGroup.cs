@@ -50,16 +50,22 @@ internal sealed class ServiceGroup : IAsyncDisposable
         }
     }
 
+    /// <summary>Sends a request of the account's owner, on the connection of its payments.</summary>
+    public async Task<(int Status, string Body)> CallAsync(string name, string path, object? body = null)
+    {
+        using HttpRequestMessage request = new(body is null ? HttpMethod.Get : HttpMethod.Post, UrlOf(name) + path);
+        request.Content = body is null ? null : JsonContent.Create(body);
+        request.Headers.Authorization =
+            new("Bearer", (await File.ReadAllTextAsync(Data.Sub("clients", name, "token"))).Trim());
+        request.Headers.Add("Prefer", "wait=60");
+        using HttpResponseMessage response = await _http.SendAsync(request);
+        return ((int)response.StatusCode, await response.Content.ReadAsStringAsync());
+    }
+
     /// <summary>Pays 0.01 over HTTP, with the key as its memo.</summary>
     public async Task PayAsync(string from, string to, string key)
     {
-        using HttpRequestMessage request = new(HttpMethod.Post, $"{UrlOf(from)}/transfers");
-        request.Content = JsonContent.Create(new { to, amount = "0.01", key, memo = key });
-        request.Headers.Authorization =
-            new("Bearer", (await File.ReadAllTextAsync(Data.Sub("clients", from, "token"))).Trim());
-        request.Headers.Add("Prefer", "wait=60");
-        using HttpResponseMessage response = await _http.SendAsync(request);
-        string answer = await response.Content.ReadAsStringAsync();
+        (_, string answer) = await CallAsync(from, "/transfers", new { to, amount = "0.01", key, memo = key });
         $"{JsonNode.Parse(answer)!["status"]}".Should().Be("SUCCESS", "{0}", answer);
     }
 

@@ -73,6 +73,11 @@ public sealed class SocketThreadTests : IAsyncDisposable
             {
                 calls.Should().Contain(call => Has(call, "send"), "{0} answers on its socket thread", logs.Key);
             }
+
+            if (logs.Key != Bank && optionsOf(logs.Key) is [])
+            {
+                calls.Should().Contain(call => Has(call, "HTTP/1.1 200"), "{0} answers payments there", logs.Key);
+            }
         }
     }
 
@@ -98,6 +103,20 @@ public sealed class SocketThreadTests : IAsyncDisposable
         for (int i = 0; i < Payments; i++)
         {
             await _group.PayAsync(from, to, $"{round}-{i}");
+        }
+
+        // Each of these follows a payment on its connection, which is then read on the socket thread.
+        (string Path, object? Body, int Status)[] others =
+        [
+            ("/transfers", new { to, amount = "0.01", key = $"{round}-0", memo = $"{round}-0" }, 200),
+            ("/transfers", new { to = "nobody" }, 400),
+            ("/chain", null, 200),
+            ("/statement", null, 200),
+        ];
+        foreach ((int i, (string path, object? body, int status)) in others.Index())
+        {
+            await _group.PayAsync(from, to, $"{round}-before-{i}");
+            (await _group.CallAsync(from, path, body)).Status.Should().Be(status, path);
         }
     }));
 }

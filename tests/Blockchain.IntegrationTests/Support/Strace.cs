@@ -57,7 +57,7 @@ public static class Strace
     /// each descriptor. The started process is the program itself.</summary>
     public static string[] Recorded(string log) =>
     [
-        "strace", "--daemonize", "--follow-forks", "--seccomp-bpf", "--output", log, "--string-limit=0",
+        "strace", "--daemonize", "--follow-forks", "--seccomp-bpf", "--output", log, "--string-limit=12",
         "--decode-fds=path,socket",
         $"--trace=/^epoll_p?wait,%file,read,pread64,{Writes},fsync,fdatasync,ftruncate,sendto,sendmsg",
     ];

@@ -31,6 +31,24 @@ public sealed class LoopThreadTests
         (LoopThread.TakeTurn(64), LoopThread.IsBorrowed).Should().Be((64, false));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_listener_that_waits_inline_continues_only_when_the_loop_says_so(bool hasEvent)
+    {
+        Broadcast<string> events = new();
+        using Broadcast<string>.Listener listener = events.Follow(happened => happened == "mine");
+        Task waiting = listener.WaitInlineAsync();
+        events.Publish("another's");
+        events.ResumeWaiters();
+
+        (hasEvent ? () => events.Publish("mine") : (Action)(() => listener.Complete()))();
+        waiting.IsCompleted.Should().BeFalse();
+        events.ResumeWaiters();
+
+        (waiting.IsCompleted, listener.WaitInlineAsync().IsCompleted).Should().Be((true, true));
+    }
+
     [Fact]
     public async Task A_poster_that_does_not_lend_runs_nothing() =>
         (await RunAsync(1, () => _inbox.Writer.TryWrite(false))).Should().Equal("pool");
