@@ -127,7 +127,12 @@ internal sealed class FeatureSteps(StepTimer timer, int members)
         await CallAsync("/page/payers", new { payers = new { DE0 = "m1" } }, new("\"DE", members + 1));
         object cash = new
         {
-            id = Guid.NewGuid(), account = "m1", amount = "3.00", date = Today, memo = "", kind = "cash",
+            id = Guid.NewGuid(),
+            account = "m1",
+            amount = "3.00",
+            date = Today,
+            memo = "",
+            kind = "cash",
             reviewed = (string[])[],
         };
         await CallAsync("/page/deposit", cash, "\"isDone\":true");
