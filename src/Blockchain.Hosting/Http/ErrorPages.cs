@@ -3,6 +3,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Infrastructure.Http;
 using Blockchain.Infrastructure.Loop;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -37,6 +38,13 @@ public static partial class ErrorPages
         Func<HttpRequest, string?> expected)
     {
         Exception? fault = context.Features.Get<IExceptionHandlerFeature>()?.Error;
+        if (fault is ConnectionResetException)
+        {
+            // The caller has gone. A read on the receiving thread fails before Kestrel has aborted the request.
+            context.Abort();
+            return;
+        }
+
         IResult page = known(fault) ?? fault switch
         {
             BadHttpRequestException { StatusCode: StatusCodes.Status413PayloadTooLarge } => TooLarge(context),

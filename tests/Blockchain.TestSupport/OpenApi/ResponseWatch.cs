@@ -71,9 +71,9 @@ internal sealed class ResponseWatch : IObserver<DiagnosticListener>, IObserver<K
         http.Response.OnCompleted(() =>
         {
             // An aborted response is incomplete, but that is how every event stream ends. One whose caller has left
-            // before the headers gets a status that is never sent.
-            if (!aborted.IsCancellationRequested || (body.MediaType == "text/event-stream"
-                && http.Response.StatusCode != StatusCodes.Status499ClientClosedRequest))
+            // before the headers gets a status that is never sent, possibly before its token is canceled.
+            if (http.Response.StatusCode != StatusCodes.Status499ClientClosedRequest
+                && (!aborted.IsCancellationRequested || body.MediaType == "text/event-stream"))
             {
                 SeenResponse seen = new(
                     http.Request.Method, http.Request.Path, http.Response.StatusCode, body.MediaType, body.ReadJson());

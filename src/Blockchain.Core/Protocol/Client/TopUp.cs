@@ -23,8 +23,8 @@ internal sealed class TopUp(ClientContext context, IntentBook intents, CatchUp d
         mutex.HeardLaterThan(own.Token) == mutex.Others.Count
         && mutex.Queue.Entries.Take(2).Any(entry => entry.Token == own.Token);
 
-    /// <summary>Whether a new request stays open. A lone payment does not, so that it is signed while the others reply.
-    /// </summary>
+    /// <summary>Whether a new request stays open. Without a queue or a shared turn before it, it does not, so that
+    /// it is signed while the others reply.</summary>
     public bool Opens(Token? predecessor) => IsWanted && (predecessor is not null || _lastSize > 1);
 
     public void OnReleased(OwnRequest own) => _lastSize = own.Transfers.Count;
