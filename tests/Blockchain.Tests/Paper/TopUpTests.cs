@@ -128,6 +128,8 @@ public sealed class TopUpTests
         Requests(network).Should().Equal(1);
 
         network.Feed(2, new ClientInput.IntentsPersisted(3));
+        network.Clients[1].Events.TakeLast(3).Select(told => told.GetType().Name).Should()
+            .Equal("Requested", "Accepted", "Accepted");
         network.Run();
         Requests(network).Should().Equal(1, 2);
     }

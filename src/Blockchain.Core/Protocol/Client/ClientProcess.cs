@@ -344,7 +344,10 @@ public sealed class ClientProcess
                 _intake.Send(send.Id);
                 break;
             case ClientInput.IntentsPersisted persisted:
-                _intake.OnPersisted(persisted.UpTo);
+                // A prompt calls a transfer queued if it is accepted before it is requested.
+                IReadOnlyList<Transfer> stored = _intake.Intents.Persisted(persisted.UpTo);
+                Session?.TryRequest();
+                _intake.OnPersisted(stored);
                 break;
             case ClientInput.RequestSigned signed:
                 Session?.OnSigned(signed);

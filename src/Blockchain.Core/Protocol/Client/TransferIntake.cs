@@ -126,9 +126,10 @@ internal sealed class TransferIntake
         }
     }
 
-    public void OnPersisted(long upTo)
+    /// <param name="stored">The result of <see cref="IntentBook.Persisted"/>.</param>
+    public void OnPersisted(IReadOnlyList<Transfer> stored)
     {
-        foreach (Transfer transfer in Intents.Persisted(upTo))
+        foreach (Transfer transfer in stored)
         {
             _watched.Add(transfer.Signer);
             _context.Tell(new ClientEvent.Accepted(transfer));
