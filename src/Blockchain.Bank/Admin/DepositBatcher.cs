@@ -11,6 +11,9 @@ internal sealed class DepositBatcher
     /// has the measurements.</summary>
     public const int Size = 8;
 
+    /// <summary>While nobody is in the lock group. Followers still get a batch of this size on their links.</summary>
+    public const int IdleSize = 128;
+
     // The ledger's keyed deposits by their retyped key, so that a batch does not scan all of them.
     private readonly Dictionary<string, List<Transfer>> _earlier = [];
     private int _indexed;
@@ -21,7 +24,7 @@ internal sealed class DepositBatcher
         Index(bank.Ledger.KeyedDeposits);
         List<OperatorOrder.Deposit> orders = [];
         HashSet<string> forms = [];
-        foreach (DepositRequest request in requests.Take(Size))
+        foreach (DepositRequest request in requests.Take(bank.Ledger.Members.Count == 0 ? IdleSize : Size))
         {
             string form = KeyForms.Retyped(request.Key);
             if (request.Body.DryRun || request.Total is not null || (request.Key.Length > 0 && !forms.Add(form))

@@ -22,15 +22,18 @@ internal sealed class DepositSender(IBankAdmin bank, WriteAttempt attempt)
     {
         attempt.IsList = true;
         List<DepositRowDto> sent = [];
+        int offered = DepositBatcher.Size;
         while (sent.Count < ready.Length)
         {
             OnProgress?.Invoke(ready.Length - sent.Count);
-            DepositRowDto[] batch = [.. ready.Skip(sent.Count).Take(DepositBatcher.Size)];
+            DepositRowDto[] batch = [.. ready.Skip(sent.Count).Take(offered)];
             if (await TrySendAsync(batch, count, cancel) is not { } results)
             {
                 break;
             }
 
+            // The bank chooses how many it books, and reads the others in vain.
+            offered = Math.Clamp(2 * results.Length, DepositBatcher.Size, DepositBatcher.IdleSize);
             foreach ((DepositRowDto row, BookingDto booked) in batch.Zip(results))
             {
                 ClockWarning ??= booked.ClockWarning;

@@ -48,6 +48,22 @@ public sealed class DepositBatchTests
         Verifiers.ExpectFromPython(await File.ReadAllTextAsync(export), 0, $"{blocks.Count} blocks");
     }
 
+    [Theory]
+    [InlineData(true, 47)]
+    [InlineData(false, 6)]
+    public async Task Batches_grow_only_while_nobody_is_in_the_lock_group(bool hasMember, int views)
+    {
+        await using Site site = await Site.StartAsync();
+        await (hasMember ? site.MemberAsync("ann") : (Task)site.ImportAsync("name\nann\n"));
+        int epoch = (await site.StatusAsync()).Epoch;
+
+        // 8 + 16 + 32 + 64 + 128 + 128 rows.
+        DepositListDto list = await site.RunListAsync<DepositListDto>("deposit", $"to,amount,key\n{Rows(376)}");
+
+        list.Rows.Should().HaveCount(376).And.OnlyContain(row => row.Status == "SUCCESS");
+        (await site.StatusAsync()).Epoch.Should().Be(epoch + views);
+    }
+
     [Fact]
     public async Task A_member_that_is_waiting_has_its_turn_between_two_batches()
     {
