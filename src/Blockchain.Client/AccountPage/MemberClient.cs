@@ -12,6 +12,9 @@ using Blockchain.Infrastructure.Loop;
 
 namespace Blockchain.Client.AccountPage;
 
+/// <summary>A request needs the account page's client, and none is running. The message says why.</summary>
+internal sealed class NotOpenException(string message) : OperationCanceledException(message);
+
 /// <summary>The client behind the account page. It starts once there is an account, and may stop and start again while
 /// the page stays.</summary>
 public sealed class MemberClient(ClientOptions options, IPagePlatform platform, CancellationToken stopping)
@@ -19,6 +22,7 @@ public sealed class MemberClient(ClientOptions options, IPagePlatform platform, 
 {
     // Short, because a phone soon freezes a hidden tab, and every payer would then wait for its lease to expire.
     private const int LingerMs = 3_000;
+    private const string StillOpening = "the account is still opening. Try again in a moment.";
 
     private readonly SemaphoreSlim _changing = new(1, 1);
     private volatile Stage? _stage;
@@ -40,8 +44,14 @@ public sealed class MemberClient(ClientOptions options, IPagePlatform platform, 
     public Uri? OpenedAt { get; private set; }
 
     /// <summary>The running client. A request reads it once, since another tab can switch accounts.</summary>
-    /// <exception cref="OperationCanceledException">No client is running.</exception>
-    public RunningClient Host => _stage?.Host ?? throw new OperationCanceledException("the client has stopped");
+    /// <exception cref="NotOpenException">No client is running.</exception>
+    public RunningClient Host => _stage switch
+    {
+        { Host: { } host } => host,
+        { State.Running: not null } => throw new NotOpenException(StillOpening),
+        { State.Stopped: { } stopped } => throw new NotOpenException($"the account has stopped: {stopped.Detail}"),
+        _ => throw new NotOpenException("no account is open."),
+    };
 
     /// <summary>Stops the running client, runs a setup step, and opens the account that the step names. Steps never
     /// overlap. If one fails, the account that was running is opened again.</summary>
@@ -125,7 +135,7 @@ public sealed class MemberClient(ClientOptions options, IPagePlatform platform, 
             if (await host.Application.Accounts.OverviewAsync() is var open and not { Owner.IsManaged: false })
             {
                 throw new CliException(ExitCode.Failed, open is null
-                    ? "the account is still opening. Try again in a moment."
+                    ? StillOpening
                     : "this account is unclaimed. The operator replaces its key with 'admin reinvite'.");
             }
 

@@ -28,6 +28,7 @@ public sealed class PageApi(MemberClient client)
     /// <summary>The response to a request whose handler has thrown.</summary>
     public static ApiResponse Explain(Exception fault) => fault switch
     {
+        NotOpenException => ApiResponse.Unavailable(fault.Message),
         OperationCanceledException => ApiResponse.Unavailable("the request timed out. Try again later."),
         FormatException or InvalidDataException => ApiResponse.BadRequest(fault.Message),
         WrongKeyException or CliException or StoreFaultException or IntegrityException or IOException
