@@ -41,6 +41,9 @@ public abstract class LedgerSource(string title) : IDisposable, IBlockSource
     /// <summary>What readers of the last export will be told about it; null for nothing.</summary>
     internal string? ExportCaveat { get; set; }
 
+    /// <summary>Receives the valid blocks of an audit that has to parse or download them; null for nowhere.</summary>
+    internal BlockSpool? Spool { get; set; }
+
     /// <summary>Says that a client has not finished its download, once it was read; null otherwise.</summary>
     internal string? PartialCopyNote => Kind == "client" ? Note : null;
 
@@ -71,8 +74,12 @@ public abstract class LedgerSource(string title) : IDisposable, IBlockSource
     /// <returns>Null for none; others may cover less, or more.</returns>
     public abstract Task<Checkpoint?> ReadCheckpointAsync(long? block, CancellationToken cancellation);
 
-    /// <summary>Releases the credentials that were loaded for reading.</summary>
-    public virtual void Dispose() => GC.SuppressFinalize(this);
+    /// <summary>Releases the credentials that were loaded for reading, and the spool.</summary>
+    public virtual void Dispose()
+    {
+        Spool?.Dispose();
+        GC.SuppressFinalize(this);
+    }
 
     Task<Checkpoint?> IBlockSource.RequestCheckpointAsync(long block, CancellationToken cancellation) =>
         RequestCheckpointAsync(block, cancellation);
@@ -117,9 +124,13 @@ public abstract class LedgerSource(string title) : IDisposable, IBlockSource
     /// <summary>Feeds an audit with all blocks.</summary>
     protected async Task FeedAsync(ParallelAudit audit, CancellationToken cancellation)
     {
+        Spool?.Start();
         await foreach (RawBlock block in ReadAsync(Fail, cancellation))
         {
-            audit.Ledger.Add(block);
+            if (audit.Ledger.Add(block) is not null)
+            {
+                Spool?.Add(block.Canonical.Span);
+            }
         }
 
         audit.Complete();

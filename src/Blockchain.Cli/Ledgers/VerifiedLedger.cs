@@ -30,19 +30,23 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
 
     private bool HasExpectedKey { get; init; }
 
+    /// <inheritdoc cref="AuditAsync(LedgerSource, string?, ParallelAudit, CancellationToken)"/>
+    public static Task<VerifiedLedger> AuditAsync(
+        LedgerSource source, string? bankKey, CancellationToken cancellation) =>
+        AuditAsync(source, bankKey, new ParallelAudit(), cancellation);
+
     /// <param name="bankKey">The expected hash of the bank's key; null for any.</param>
     /// <exception cref="IntegrityException">The ledger does not verify.</exception>
     /// <exception cref="CliException">The source is not a bank ledger.</exception>
     public static async Task<VerifiedLedger> AuditAsync(
-        LedgerSource source, string? bankKey, CancellationToken cancellation)
+        LedgerSource source, string? bankKey, ParallelAudit audit, CancellationToken cancellation)
     {
         if (!source.IsBankLedger)
         {
             throw new CliException(ExitCode.Usage, $"{source.Title} is a {source.Kind}, not a bank ledger.");
         }
 
-        (source as UrlSource)?.KeepBlocks();
-        ParallelAudit audit = new();
+        source.Spool ??= new BlockSpool();
         AuditReport report = await source.AuditAsync(audit, cancellation);
         Authentication counted = Verification.Authenticate(source, audit.Ledger, report, bankKey);
         if (counted.Report.Fault is { } fault)
@@ -84,12 +88,11 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
             : throw Objection.UnknownBank.About(Source);
     }
 
-    /// <summary>Gives readers of the same period their blocks, in one pass over the source.</summary>
+    /// <summary>Gives readers of the same period their blocks, in one pass.</summary>
     /// <exception cref="IntegrityException">The source has changed since the audit.</exception>
     public async Task ReadAsync(PeriodReader[] readers, CancellationToken cancellation)
     {
-        await using IAsyncEnumerator<RawBlock> blocks =
-            Source.ReadAsync(RawBlocks.Refuse, cancellation).GetAsyncEnumerator(cancellation);
+        await using IAsyncEnumerator<RawBlock> blocks = ReadAgain(cancellation);
         foreach ((long from, int count) in readers[0].Ranges)
         {
             for (long index = from; index < from + count; index++)
@@ -107,8 +110,7 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
 
     private async Task<LedgerState> ReplayAsync(CancellationToken cancellation)
     {
-        await using IAsyncEnumerator<RawBlock> blocks =
-            Source.ReadAsync(RawBlocks.Refuse, cancellation).GetAsyncEnumerator(cancellation);
+        await using IAsyncEnumerator<RawBlock> blocks = ReadAgain(cancellation);
         LedgerState state = new();
         for (long index = 0; index < Count; index++)
         {
@@ -118,6 +120,10 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
 
         return state;
     }
+
+    private IAsyncEnumerator<RawBlock> ReadAgain(CancellationToken cancellation) =>
+        (Source.Spool?.Read()?.ToAsyncEnumerable() ?? Source.ReadAsync(RawBlocks.Refuse, cancellation))
+            .GetAsyncEnumerator(cancellation);
 
     private async Task<Block> SeekAsync(IAsyncEnumerator<RawBlock> blocks, long index)
     {
