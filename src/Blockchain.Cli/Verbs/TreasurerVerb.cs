@@ -159,7 +159,7 @@ internal static class TreasurerVerb
         using FolderLock held = FolderLock.Take(options.Data.Treasurer);
         using Logs logs = new(context.LogLevel, interactive: false);
         await using TreasurerServer server =
-            await TreasurerServer.StartAsync(options, LeaverStatement.ReadAsync, logs, context.Stopping);
+            await TreasurerServer.StartAsync(options, new LeaverStatement().ReadAsync, logs, context.Stopping);
         Console.Out.WriteLine($"The treasurer's page: {server.Address}");
         Console.Out.WriteLine(options.Url is null
             ? "That address is a password: it can book deposits. Press Ctrl-C to stop."

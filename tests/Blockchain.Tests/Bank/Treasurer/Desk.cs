@@ -161,5 +161,5 @@ internal sealed class Desk : IAsyncDisposable
 
     private async Task StartServerAsync() => Server = await TreasurerServer.StartAsync(
         new(new DataFolders(Site.Data), new(IPAddress.Loopback, _port), _site.IsLoopback ? null : _site),
-        LeaverStatement.ReadAsync, _logs, default);
+        new LeaverStatement().ReadAsync, _logs, default);
 }
