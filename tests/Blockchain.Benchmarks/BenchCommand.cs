@@ -295,7 +295,8 @@ internal static class BenchCommand
             return isPow ? RunPow(options, asJson, cancel) : SignerRun.Run(keys, options.Rounds, asJson, cancel);
         }
 
-        return await InScratchAsync(options, async options =>
+        Tell($"measuring the {(Checkout.Own.IsNative ? "native" : "precompiled")} program");
+        return await ScratchFolder.UseAsync(options, async options =>
             callers is not null ? await RunCallersAsync(context, options, callers, other)
                 : tabs > 0 ? await TabRun.RunAsync(options, tabs, asJson, cancel)
                 : distance is { } far ? await DistanceRun.RunAsync(far, options.Data, other, asJson, cancel)
@@ -321,20 +322,6 @@ internal static class BenchCommand
                 : isRecovery ? await RecoverAsync(options, asJson, cancel)
                 : other is null ? await RunAsync(options, clients, asJson, cancel)
                 : await CompareAsync(options, clients, other, asJson, cancel));
-    }
-
-    private static async Task<int> InScratchAsync(BenchOptions options, Func<BenchOptions, Task<int>> measure)
-    {
-        Tell($"measuring the {(Checkout.Own.IsNative ? "native" : "precompiled")} program");
-        options = options with { Data = CreateScratch(options.Data).FullName };
-        try
-        {
-            return await measure(options);
-        }
-        finally
-        {
-            Directory.Delete(options.Data, recursive: true);
-        }
     }
 
     private static async Task<int> RunAsync(
@@ -571,9 +558,6 @@ internal static class BenchCommand
 
         return result.FoundByAll ? ExitCode.Done : ExitCode.Integrity;
     }
-
-    private static DirectoryInfo CreateScratch(string data) =>
-        Directory.CreateDirectory(Path.Combine(Path.GetFullPath(data), $"blockchain-bench-{Environment.ProcessId}"));
 
     private static void Tell(string line) => Console.Error.WriteLine($"bench: {line}");
 
