@@ -11,7 +11,8 @@ internal sealed class DepositBatcher
     /// has the measurements.</summary>
     public const int Size = 8;
 
-    /// <summary>While nobody is in the lock group. Followers still get a batch of this size on their links.</summary>
+    /// <summary>The size while nobody is in the lock group. It is below <see cref="Core.Limits.PushedBlocks"/>, so a
+    /// follower that joins need not fetch the last batch.</summary>
     public const int IdleSize = 128;
 
     // The ledger's keyed deposits by their retyped key, so that a batch does not scan all of them.

@@ -32,7 +32,7 @@ internal sealed class DepositSender(IBankAdmin bank, WriteAttempt attempt)
                 break;
             }
 
-            // The bank chooses how many it books, and reads the others in vain.
+            // The bank parses every row that it is offered, even if it books only the first few.
             offered = Math.Clamp(2 * results.Length, DepositBatcher.Size, DepositBatcher.IdleSize);
             foreach ((DepositRowDto row, BookingDto booked) in batch.Zip(results))
             {
