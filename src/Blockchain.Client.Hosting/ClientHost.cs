@@ -129,6 +129,12 @@ public sealed class ClientHost : IAsyncDisposable
         WebApplication web = builder.Build();
         web.ListenAt(options.Listen.ToString(), options.Tls);
         web.Use(InlinePayments.ServeAsync);
+        web.Use((context, next) =>
+        {
+            // No service is scoped, so a request needs no scope.
+            context.RequestServices = web.Services;
+            return next(context);
+        });
         ErrorPages.Use(
             web, web.Services.GetRequiredService<ILogger<ClientHost>>(), static _ => null,
             static request => HttpMethods.IsPost(request.Method) ? OwnerRoutes.Expected : null);

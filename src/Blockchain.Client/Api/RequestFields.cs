@@ -12,7 +12,6 @@ namespace Blockchain.Client.Api;
 /// </summary>
 internal sealed partial class RequestFields
 {
-    private static readonly string[] KeyHeaders = ["Idempotency-Key", "X-Idempotency-Key"];
     private readonly Dictionary<string, (string Value, Origin Source)> _values = [];
     private readonly string[] _names;
     private JsonElement? _rows;
@@ -62,7 +61,7 @@ internal sealed partial class RequestFields
         {
             if (name.Contains("idempoten", StringComparison.OrdinalIgnoreCase))
             {
-                bool isKey = KeyHeaders.Any(header => Canonical(header) == Canonical(name));
+                bool isKey = Canonical(name) is "key" or "xidempotencykey";
                 Origin source = new("the header", name, Quote: "");
                 fields.AddAll(isKey ? "key" : name, values.Select(Unquote), source);
                 fields.Error ??= isKey && values.Any(value => Parameters().IsMatch(value ?? string.Empty))

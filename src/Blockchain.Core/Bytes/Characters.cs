@@ -8,6 +8,11 @@ public static class Characters
     /// <summary>The number of Unicode scalar values in <paramref name="text"/>.</summary>
     public static int Count(string text)
     {
+        if (Ascii.IsValid(text))
+        {
+            return text.Length;
+        }
+
         int count = 0;
         foreach (Rune _ in text.EnumerateRunes())
         {

@@ -55,6 +55,9 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
             _batching = new BatchingLoggerProvider(_logger);
             logging.AddProvider(_batching).AddFilter<BatchingLoggerProvider>(null, LogLevel.Trace);
             logging.Services.AddSingleton<IBufferedLog>(_batching);
+
+            // While this category is on, every request gets an activity and a scope, which a text log does not show.
+            logging.AddFilter<BatchingLoggerProvider>($"{Platform}.AspNetCore.Hosting.Diagnostics", LogLevel.None);
         }
     }
 

@@ -103,12 +103,16 @@ public static class ApiAdapter
                 null => Task.CompletedTask,
                 byte[] bytes => TypedResults.Bytes(bytes, response.ContentType).ExecuteAsync(http),
                 string text => TypedResults.Text(text, response.ContentType).ExecuteAsync(http),
-
-                // With its length known, a response is one write and not two chunks.
-                var value => TypedResults.Bytes(
-                    JsonSerializer.SerializeToUtf8Bytes(value, json.SerializerOptions.GetTypeInfo(value.GetType())),
-                    "application/json; charset=utf-8").ExecuteAsync(http),
+                var value => WriteJsonAsync(http.Response, value, json.SerializerOptions),
             };
+        }
+
+        // With its length known, a response is one write and not two chunks.
+        private static async Task WriteJsonAsync(HttpResponse http, object value, JsonSerializerOptions options)
+        {
+            byte[] body = JsonSerializer.SerializeToUtf8Bytes(value, options.GetTypeInfo(value.GetType()));
+            (http.ContentType, http.ContentLength) = ("application/json; charset=utf-8", body.Length);
+            await http.BodyWriter.WriteAsync(body);
         }
     }
 }

@@ -12,6 +12,7 @@ public sealed class IntentBook
 {
     private readonly Dictionary<TransferId, Intent> _intents = [];
     private readonly LinkedList<Intent> _waiting = new();
+    private readonly LinkedList<Intent> _inOrder = new();
     private readonly Queue<Intent> _untold = new();
     private long _accepted;
     private long _persisted;
@@ -24,8 +25,7 @@ public sealed class IntentBook
     public bool AnyWaiting => Next is not null;
 
     /// <summary>All transfers accepted and not settled, in the order of acceptance.</summary>
-    public IReadOnlyCollection<Transfer> Transfers =>
-        [.. _intents.Values.OrderBy(intent => intent.Order).Select(intent => intent.Transfer)];
+    public IReadOnlyCollection<Transfer> Transfers => [.. _inOrder.Select(intent => intent.Transfer)];
 
     /// <summary>Those that are on disk.</summary>
     internal IEnumerable<TransferId> Stored =>
@@ -44,13 +44,14 @@ public sealed class IntentBook
     /// <param name="cursor">0 for all. It is advanced for the next call.</param>
     internal Transfer[] Since(ref long cursor)
     {
-        long seen = cursor;
+        Stack<Transfer> added = [];
+        for (LinkedListNode<Intent>? node = _inOrder.Last; node?.Value.Order > cursor; node = node.Previous)
+        {
+            added.Push(node.Value.Transfer);
+        }
+
         cursor = _order;
-        return
-        [
-            .. _intents.Values.Where(intent => intent.Order > seen).OrderBy(intent => intent.Order)
-                .Select(intent => intent.Transfer),
-        ];
+        return added.ToArray();
     }
 
     /// <summary>Takes a transfer that an earlier life had on disk.</summary>
@@ -173,6 +174,7 @@ public sealed class IntentBook
             return false;
         }
 
+        _inOrder.Remove(intent.Place!);
         if (intent.Waiting is { } node)
         {
             _waiting.Remove(node);
@@ -198,7 +200,7 @@ public sealed class IntentBook
         }
 
         _waiting.Clear();
-        foreach (Intent intent in _intents.Values.OrderBy(intent => intent.Order))
+        foreach (Intent intent in _inOrder)
         {
             intent.Waiting = _waiting.AddLast(intent);
         }
@@ -220,6 +222,7 @@ public sealed class IntentBook
     {
         Intent intent = new(transfer, number, ++_order);
         _intents.Add(transfer.Id, intent);
+        intent.Place = _inOrder.AddLast(intent);
         intent.Waiting = _waiting.AddLast(intent);
         return intent;
     }
@@ -227,6 +230,8 @@ public sealed class IntentBook
     private sealed class Intent(Transfer transfer, long number, long order)
     {
         public Transfer Transfer { get; } = transfer;
+
+        public LinkedListNode<Intent>? Place { get; set; }
 
         public TransferTerms.Atomic? Batch => Transfer.Terms as TransferTerms.Atomic;
 
