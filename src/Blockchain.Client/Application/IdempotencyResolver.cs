@@ -28,29 +28,13 @@ public sealed class IdempotencyResolver
     public static IdempotencyResolver Of(IClientSession session) =>
         BySession.GetValue(session, static owner => new(owner));
 
-    /// <summary>Adds the transfers that have settled since the last call.</summary>
+    /// <summary>Adds the transfers that were accepted, held or settled since the last call.</summary>
     public void Refresh(ClientProcess process)
     {
-        IReadOnlyList<Transfer> keyed = process.Ledger.Find(process.Id)?.KeyedTransfers ?? [];
-        for (; _indexed < keyed.Count; _indexed++)
-        {
-            Transfer transfer = keyed[_indexed];
-            if (process.Ledger.FindPaid(process.Id, transfer.PaymentKey)?.Id == transfer.Id)
-            {
-                Add(KeyForms.Similar(transfer.PaymentKey), transfer);
-                if (KeyForms.Truncated(transfer.PaymentKey) is { } truncated)
-                {
-                    Add(truncated, transfer);
-                }
-            }
-            else
-            {
-                _aborted[transfer.PaymentKey] = transfer;
-            }
-        }
-
-        _held = HeldTransfer.All(process, _session).Where(each => each.Transfer.PaymentKey.Length > 0)
-            .ToLookup(each => each.Transfer.PaymentKey);
+        AddSettled(process);
+        _held = HeldTransfer.All(process, _session) is [_, ..] held
+            ? held.Where(each => each.Transfer.PaymentKey.Length > 0).ToLookup(each => each.Transfer.PaymentKey)
+            : null;
         _pending = _pending?.Process == process ? _pending : new PendingKeys(process);
         _pending.Refresh();
     }
@@ -71,6 +55,12 @@ public sealed class IdempotencyResolver
     /// <summary>Paid transfers, then pending ones, whose key is or resembles this one.</summary>
     public IEnumerable<Transfer> Matching(string key)
     {
+        if (_pending is not null)
+        {
+            // A transfer that has settled since the refresh is no longer found among the pending ones.
+            AddSettled(_pending.Process);
+        }
+
         string form = KeyForms.Similar(key);
         for (Entry? entry = _paid.GetValueOrDefault(form); entry is not null; entry = entry.Next)
         {
@@ -80,6 +70,27 @@ public sealed class IdempotencyResolver
         foreach (Transfer transfer in _pending?.Find(form) ?? [])
         {
             yield return transfer;
+        }
+    }
+
+    private void AddSettled(ClientProcess process)
+    {
+        IReadOnlyList<Transfer> keyed = process.Ledger.Find(process.Id)?.KeyedTransfers ?? [];
+        for (; _indexed < keyed.Count; _indexed++)
+        {
+            Transfer transfer = keyed[_indexed];
+            if (process.Ledger.FindPaid(process.Id, transfer.PaymentKey)?.Id == transfer.Id)
+            {
+                Add(KeyForms.Similar(transfer.PaymentKey), transfer);
+                if (KeyForms.Truncated(transfer.PaymentKey) is { } truncated)
+                {
+                    Add(truncated, transfer);
+                }
+            }
+            else
+            {
+                _aborted[transfer.PaymentKey] = transfer;
+            }
         }
     }
 
