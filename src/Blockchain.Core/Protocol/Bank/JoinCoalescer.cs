@@ -5,9 +5,11 @@ namespace Blockchain.Core.Protocol.Bank;
 internal sealed class JoinCoalescer
 {
     private const long ArrivalTimeoutMs = 10_000;
+    private const long QuietMs = 500;
 
     private readonly Pacing _pacing = Pacing.ForJoins();
     private readonly Dictionary<int, long> _expected = [];
+    private (int Waiting, long SinceMs) _crowd;
 
     /// <summary>A client has been given an account, and will ask to join again once it has a link.</summary>
     public void Expect(int client, long nowMs) => _expected[client] = nowMs;
@@ -26,6 +28,12 @@ internal sealed class JoinCoalescer
         }
 
         int arriving = waiting + _expected.Count;
-        return arriving <= 1 || _pacing.TryReserve(members + arriving, nowMs);
+        _crowd = waiting == _crowd.Waiting && _expected.Count == 0 ? _crowd : (waiting, nowMs);
+
+        // Once a crowd has stopped growing, there is nobody left to share the view with.
+        bool isDue = arriving <= 1 || _pacing.TryReserve(members + arriving, nowMs)
+            || nowMs - _crowd.SinceMs >= QuietMs + graceMs;
+        _crowd = isDue ? default : _crowd;
+        return isDue;
     }
 }
