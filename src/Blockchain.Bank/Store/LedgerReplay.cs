@@ -7,8 +7,8 @@ using Blockchain.Infrastructure.Files;
 namespace Blockchain.Bank.Store;
 
 /// <summary>Turns what is stored into a ledger, and refuses what is none. It judges as `verify` does, but skips the
-/// signatures that would take most of a start: those of all requests except the last, and those of the operator's
-/// orders and imports as far as the bank's checkpoint vouches for them.</summary>
+/// signatures that would take most of a start: those of requests, and those of the operator's orders and imports as far
+/// as the bank's checkpoint vouches for them.</summary>
 public sealed class LedgerReplay
 {
     private const int PageLength = 1024;

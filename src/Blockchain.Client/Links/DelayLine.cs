@@ -17,8 +17,12 @@ public sealed class DelayLine(PeerDelays delays, Inbox inbox, TimeProvider time)
 
     public PeerDelays Delays => _delays;
 
-    /// <summary>Takes a message from a peer, direct or relayed. Waits for room in the inbox.</summary>
+    /// <summary>Takes a relayed message from a peer. Waits for room in the inbox.</summary>
     public ValueTask PostAsync(int peer, ClientInput input, CancellationToken cancellationToken) =>
+        inbox.PostAsync(process => Admit(process, peer, input), cancellationToken);
+
+    /// <summary>The same for a direct one (<see cref="Inbox.LendAsync"/>).</summary>
+    public ValueTask LendAsync(int peer, ClientInput input, CancellationToken cancellationToken) =>
         inbox.LendAsync(process => Admit(process, peer, input), cancellationToken);
 
     /// <summary>Changes the delays, also of the messages that are already held.</summary>

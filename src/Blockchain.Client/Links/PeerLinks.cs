@@ -281,7 +281,7 @@ public sealed partial class PeerLinks
             throw new LinkFaultException($"client {peer} sent a frame that says it is from {frame.From}");
         }
 
-        await _delay.PostAsync(peer, new ClientInput.FromPeer(frame), _stop).ConfigureAwait(false);
+        await _delay.LendAsync(peer, new ClientInput.FromPeer(frame), _stop).ConfigureAwait(false);
         if (waits && _inbox.Items.Count > 0)
         {
             await _inbox.AskAsync(static _ => true).ConfigureAwait(false);
