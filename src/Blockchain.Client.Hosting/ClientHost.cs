@@ -128,13 +128,7 @@ public sealed class ClientHost : IAsyncDisposable
         builder.Services.AddClient(options, folder, time);
         WebApplication web = builder.Build();
         web.ListenAt(options.Listen.ToString(), options.Tls);
-        web.Use(InlinePayments.ServeAsync);
-        web.Use((context, next) =>
-        {
-            // No service is scoped, so a request needs no scope.
-            context.RequestServices = web.Services;
-            return next(context);
-        });
+        web.Use((context, next) => InlinePayments.ServeAsync(context, next, web.Services));
         ErrorPages.Use(
             web, web.Services.GetRequiredService<ILogger<ClientHost>>(), static _ => null,
             static request => HttpMethods.IsPost(request.Method) ? OwnerRoutes.Expected : null);

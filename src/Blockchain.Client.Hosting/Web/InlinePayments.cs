@@ -11,7 +11,7 @@ namespace Blockchain.Client.Hosting.Web;
 internal static class InlinePayments
 {
     /// <summary>The first middleware.</summary>
-    public static async Task ServeAsync(HttpContext context, RequestDelegate next)
+    public static async Task ServeAsync(HttpContext context, RequestDelegate next, IServiceProvider services)
     {
         Action<bool>? setInline = InlineConnection.SwitchOf(context);
         if (context.Request is not { Method: "POST", Path.Value: ClientRoutes.Transfers })
@@ -23,6 +23,8 @@ internal static class InlinePayments
             return;
         }
 
+        // This route uses no scoped service, so it needs no scope.
+        context.RequestServices = services;
         LoopThread.CallerNeverBlocks = true;
         bool isPaid = false;
         try
