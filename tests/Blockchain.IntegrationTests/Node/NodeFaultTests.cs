@@ -84,8 +84,9 @@ public sealed class NodeFaultTests : IDisposable
     [Fact]
     public async Task A_folder_of_another_network_is_refused_and_left_as_it_is()
     {
-        NodeProcess node = await NodeProcess.StartAsync(_data, "first", NodeProcess.Mining(1, 10));
+        NodeProcess node = await NodeProcess.StartAsync(_data, "first", ["--tcp", "0", .. NodeProcess.Mining(1, 10)]);
         await node.UntilHeightAsync(3);
+        await node.UntilStoredAsync();
         node.Process.Kill();
         await node.DisposeAsync();
 

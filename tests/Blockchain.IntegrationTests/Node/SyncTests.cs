@@ -28,7 +28,8 @@ public sealed class SyncTests(ITestOutputHelper output) : IDisposable
         NodeInfoDto whole = await source.Api.GetInfoAsync(default);
 
         Stopwatch watch = Stopwatch.StartNew();
-        await using NodeProcess fresh = await NodeProcess.StartAsync(_data, "fresh", "--peer", source.Url);
+        await using NodeProcess fresh = await NodeProcess.StartAsync(
+            _data, "fresh", "--peer", source.Url, "--tcp", "0");
         await Conditions.UntilAsync(
             async () => (await fresh.Api.GetInfoAsync(default)).Tip == whole.Tip, "the same tip", Promised);
         TimeSpan took = watch.Elapsed;
@@ -38,6 +39,7 @@ public sealed class SyncTests(ITestOutputHelper output) : IDisposable
         (await fresh.CountAsync("blockchain_blocks_requested_total")).Should().BeInRange(whole.Height, most);
         (await fresh.CountAsync("blockchain_blocks_received_total")).Should().BeInRange(whole.Height, most);
         (await fresh.Api.GetInfoAsync(default)).TotalTransactions.Should().Be(whole.TotalTransactions);
+        await fresh.UntilStoredAsync();
         watch.Restart();
         fresh.Process.Kill();
         await fresh.Process.WaitForExitAsync();
