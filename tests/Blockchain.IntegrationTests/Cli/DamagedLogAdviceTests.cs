@@ -120,10 +120,14 @@ public sealed class DamagedLogAdviceTests : IDisposable
         await using NodeProcess peer = await NodeProcess.StartAsync(_data, "peer");
         long place;
         await using (NodeProcess miner = await NodeProcess.StartAsync(
-            _data, "victim", ["--peer", peer.Url, .. NodeProcess.Mining(1, 100)]))
+            _data, "victim", ["--peer", peer.Url, "--tcp", "0", .. NodeProcess.Mining(1, 100)]))
         {
             await peer.UntilHeightAsync(2);
             place = LengthOf(log) + 100;
+
+            // Damage in the last commit looks like an interrupted write, so another must follow it.
+            await miner.UntilStoredAsync();
+            await miner.UntilStoredAsync();
             int height = (await miner.Api.GetInfoAsync(default)).Height;
             await peer.UntilHeightAsync(height + 8);
             miner.Process.Kill();

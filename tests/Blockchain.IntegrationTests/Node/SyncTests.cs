@@ -68,8 +68,9 @@ public sealed class SyncTests(ITestOutputHelper output) : IDisposable
         // Every second hash meets the easiest target: unless held back, thousands of blocks are found in a second.
         int heldBackMs = blocks > Few ? 0 : 1;
         await using NodeProcess miner = await NodeProcess.StartAsync(
-            _data, "source", NodeProcess.Mining(1, heldBackMs));
+            _data, "source", ["--tcp", "0", .. NodeProcess.Mining(1, heldBackMs)]);
         await miner.UntilHeightAsync(blocks);
+        await miner.UntilStoredAsync();
         await Conditions.UntilAsync(
             async () => (await miner.Api.GetInfoAsync(default)).Pending == 0, "nothing waits", ProcessRunner.Patience);
     }
